@@ -1,7 +1,9 @@
 // Keeps the big screen up to date. Without this file it still works, by forms and reloads.
 import { on } from "./bus.js";
+import { startConsole } from "./console.js";
 import { startForms } from "./forms.js";
 import { keyName } from "./key-names.js";
+import { pressForNode, showHelp } from "./keyboard.js";
 import { renew } from "./part.js";
 import { follow } from "./stream.js";
 import { startTheme } from "./theme.js";
@@ -20,13 +22,13 @@ let outdated = false;
 
 startTheme();
 startForms();
+startConsole();
 for (const news of ["snapshot", "delta", "acted"]) on(news, refresh);
 document.addEventListener("keydown", press);
 document.addEventListener("submit", followLastRequest);
-document.addEventListener("click", ignoreDoubleClick);
 addEventListener("resize", fitAll);
 document.fonts.ready.then(fitAll);
-follow(() => renew("parts/big-screen", "console-node", "actions"));
+follow(() => renew("parts/big-screen", "console-node", "console-mode", "actions"));
 
 /** Fetches the changing parts, one request at a time. */
 async function refresh() {
@@ -53,14 +55,6 @@ async function refresh() {
  */
 function followLastRequest({ target }) {
   if (target.id === "console-form") history.replaceState(null, "", location.pathname);
-}
-
-/**
- * Kill and Restart take each other's place, so the second click of a double click would undo the first.
- * @param {MouseEvent} event
- */
-function ignoreDoubleClick(event) {
-  if (event.detail > 1 && event.target.closest(".node button")) event.preventDefault();
 }
 
 /** Tells screen readers the newest answer. */
@@ -98,14 +92,16 @@ function press(event) {
   const key = keyName(event);
   if (key === "Enter" && target.id === "console-value" && !event.isComposing) {
     target.form.requestSubmit(target.form.querySelector("[value=put]"));
-  } else if (target.matches("input, select")) {
+  } else if (target.matches("input:not([type=checkbox]), select")) {
     if (key === "Escape") target.blur();
     return;
   } else if (key === "k") {
     document.getElementById("console-key").focus();
   } else if (key in SHORTCUTS) {
     document.getElementById(SHORTCUTS[key])?.click();
-  } else {
+  } else if (key === "?") {
+    showHelp();
+  } else if (!pressForNode(key)) {
     return;
   }
   event.preventDefault();

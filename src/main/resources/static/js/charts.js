@@ -1,4 +1,4 @@
-// Four small charts of the last five minutes, with marks where a node went or came back.
+// Four small charts of the last five minutes, with marks where a node went or came back, and where a split began or ended.
 /* global uPlot */
 import { on } from "./bus.js";
 import { clock } from "./part.js";
@@ -103,10 +103,10 @@ function chart(name, series) {
     {
       ...size(place),
       cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
-      legend: { live: true },
+      legend: { live: true, markers: { dash: (u, i) => (u.series[i].dash?.length ? "dashed" : "solid") } },
       scales: { y: { range: (u, low, high) => [0, Math.max(1, high * 1.15 || 1)] } },
       axes: [
-        { ...axis, size: 24, space: 70, values: (u, ticks) => ticks.map((seconds) => clock(seconds * 1000)) },
+        { ...axis, size: 24, space: 36, incrs: [60, 120, 300], values: (u, ticks) => ticks.map((seconds) => clock(seconds * 1000).slice(0, 5)) },
         { ...axis, size: 42 },
       ],
       series: [
@@ -152,7 +152,7 @@ function drawMarks(plot) {
     ctx.moveTo(x, bbox.top);
     ctx.lineTo(x, bbox.top + bbox.height);
     ctx.stroke();
-    const words = `${mark.node} ${down ? "✕" : "↑"}`;
+    const words = mark.node ? `${mark.node} ${down ? "✕" : "↑"}` : down ? "split" : "healed";
     const row = freeRow(ends, x);
     if (row >= rows) continue;
     ends[row] = x + ctx.measureText(words).width + 6 * devicePixelRatio;

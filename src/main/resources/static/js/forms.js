@@ -15,6 +15,12 @@ export function startForms() {
   });
   document.addEventListener("keydown", storeByEnter);
   document.addEventListener("click", copy);
+  document.addEventListener("click", ignoreDoubleClick);
+}
+
+// Kill and Restart take each other's place, so the second click of a double click would undo the first.
+function ignoreDoubleClick(event) {
+  if (event.detail > 1 && event.target.closest(".node button")) event.preventDefault();
 }
 
 // As in a field of one line; Shift+Enter begins another one.

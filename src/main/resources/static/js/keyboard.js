@@ -19,12 +19,13 @@ export function startKeyboard() {
 const isField = (element) =>
   element.matches("textarea, select, input:not([type=checkbox], [type=radio])");
 
-const showHelp = () => document.getElementById("keys-help").showModal();
+export const showHelp = () => document.getElementById("keys-help").showModal();
 
 function press(event) {
   const key = keyName(event);
   if (key === "?") showHelp();
   else if (key === "Escape" && document.getElementById("plan")) closePlan();
+  else if (key === "Escape") document.getElementById("close-hints")?.click();
   else if (key === "h") document.getElementById("heal")?.click();
   else if (key === "a") document.getElementById("add-node")?.click();
   else if (key === "w") document.getElementById("traffic")?.click();
@@ -38,9 +39,16 @@ function press(event) {
   else if (key === "p") document.getElementById("timeline-pause").click();
   else if (JUMPS[key]) focus(document.getElementById(JUMPS[key]));
   else if (SECTIONS[key]) focus(document.querySelector(SECTIONS[key]));
-  else if (key >= "1" && key <= "9") focus(document.querySelectorAll(".node")[key - 1]);
-  else if (!ACTIONS[key] || !actOnNode(ACTIONS[key])) return;
+  else if (!pressForNode(key)) return;
   event.preventDefault();
+}
+
+// A digit goes to a node, and a letter acts on it. Returns whether the key has done anything.
+export function pressForNode(key) {
+  if (!/^[1-9]$/.test(key)) return Object.hasOwn(ACTIONS, key) && actOnNode(ACTIONS[key]);
+  const nodes = [...document.querySelectorAll(".node")];
+  focus(nodes.find((node) => node.dataset.number === key) ?? nodes[key - 1]);
+  return true;
 }
 
 function closePlan() {

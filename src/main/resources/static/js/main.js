@@ -1,6 +1,7 @@
 // Brings the page to life. Without this file everything still works, by forms and reloads.
 import { follow } from "./stream.js";
 import { startForms } from "./forms.js";
+import { startConsole } from "./console.js";
 import { startKeyboard } from "./keyboard.js";
 import { startFirstSteps } from "./first-steps.js";
 import { startTheme } from "./theme.js";
@@ -15,6 +16,7 @@ import { startCharts } from "./charts.js";
 startTheme();
 startFirstSteps();
 startForms();
+startConsole();
 startKeyboard();
 startRing();
 startTable();

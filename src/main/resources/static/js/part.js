@@ -4,7 +4,11 @@ import { toast } from "./toast.js";
 
 export const PATIENCE = 30_000;
 
+const lastRequests = new Map();
+
 export async function fetchPart(url, place, options = {}) {
+  const request = Symbol();
+  lastRequests.set(place, request);
   const answer = await fetch(url, {
     ...options,
     headers: { Accept: "text/html", "X-Fragment": "true" },
@@ -15,6 +19,7 @@ export async function fetchPart(url, place, options = {}) {
     toast(sentence(text) ?? `Status ${answer.status}`, false);
     return;
   }
+  if (lastRequests.get(place) !== request) return; // a later request for this place is under way, or answered
   const template = document.createElement("template");
   template.innerHTML = text;
   localTimes(template.content);

@@ -103,8 +103,8 @@ async function awaitLateAnswers(attempt = 1) {
     const node = CSS.escape(word.closest("tr").dataset.node);
     if (!told.querySelector(`tr[data-node="${node}"] [data-answer=newest]`)) continue;
     word.dataset.answer = "ack";
-    word.textContent = "later";
-    word.nextElementSibling.textContent = "answered later";
+    word.textContent = "answered";
+    word.nextElementSibling.textContent = "later";
   }
   awaitLateAnswers(attempt + 1);
 }

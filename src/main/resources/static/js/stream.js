@@ -23,7 +23,7 @@ let changing = false;
 let renewMembers;
 
 // "whenMembersChange" renews the parts of the page that name the nodes.
-export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "links", "actions")) {
+export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "console-mode", "links", "actions")) {
   renewMembers = whenMembersChange;
   document.getElementById("stream").hidden = false;
   show("connecting");

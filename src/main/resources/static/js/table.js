@@ -1,5 +1,6 @@
 // Keeps the table of copies and the key on the ring up to date, and lets the visitor choose that key.
 import { on, tell } from "./bus.js";
+import { dropOtherAnswer } from "./console.js";
 import { fetchPart, renew } from "./part.js";
 
 /** The query that names the chosen key; empty while the dashboard chooses one. */
@@ -32,7 +33,7 @@ async function refresh() {
   try {
     while (outdated) {
       outdated = false;
-      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key");
+      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key", "walk");
       tell("copies");
     }
   } catch {
@@ -59,6 +60,7 @@ function chooseByLink(event) {
   event.preventDefault();
   document.getElementById("console-key").value = link.dataset.lookup;
   document.getElementById("console-encoded").value = link.dataset.encoded;
+  dropOtherAnswer();
   choose(link.dataset.lookup, link.dataset.encoded);
   if (!link.closest("#copies")) document.getElementById("copies").scrollIntoView({ block: "nearest" });
 }
@@ -80,7 +82,9 @@ function takeMergedValue(fields) {
   form.elements.value.value = fields.get("format") === form.elements.format.value ? fields.get("value") : "";
 }
 
+/** Moves the focus if the visitor has opened or closed the list, but not if it has only been renewed. */
 function showHints() {
+  if (!document.getElementById("hints-result").ariaBusy) return;
   const list = document.getElementById("hint-list");
   (list ?? document.getElementById("main")).focus({ preventScroll: true });
   list?.scrollIntoView({ block: "nearest" });

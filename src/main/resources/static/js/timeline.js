@@ -48,7 +48,7 @@ function line(event) {
   item.hidden = hidden.has(event.category);
   const time = document.createElement("time");
   time.textContent = clock(event.atMillis);
-  item.append(time, " ", text("b", event.node), " ", text("span", event.kind, "kind"), " ", text("span", event.text, "text"));
+  item.append(time, " ", text("b", event.node), " ", text("span", event.text, "text"));
   if (event.times > 1) item.append(" ", text("small", `×${event.times}`));
   return item;
 }

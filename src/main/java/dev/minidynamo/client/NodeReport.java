@@ -24,6 +24,7 @@ import java.util.Map;
  * @param links the active link faults, by peer
  * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
  *     because some of their data may be missing; each as its first and last partition
+ * @param mode the mode of requests that name none; null if the node has an older version
  */
 public record NodeReport(
         NodeId node,
@@ -41,7 +42,8 @@ public record NodeReport(
         FailureDetectorStatus peers,
         List<NodeEvent> events,
         Map<String, Link> links,
-        @Nullable List<List<Integer>> pendingPartitions) {
+        @Nullable List<List<Integer>> pendingPartitions,
+        @Nullable String mode) {
 
     /** A fault on the link to a peer. */
     public record Link(boolean drop, int delayMillis, int lossPercent, long leftMillis) {

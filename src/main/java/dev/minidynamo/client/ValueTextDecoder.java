@@ -23,15 +23,22 @@ public final class ValueTextDecoder {
      * include control characters other than tabs and line ends.
      */
     public static @Nullable String decode(byte[] value, @Nullable String contentType) {
-        Matcher named = CHARSET.matcher(contentType == null ? "" : contentType);
         try {
-            Charset charset =
-                    named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
+            Charset charset = charsetOf(contentType);
             String text = charset.newDecoder().decode(ByteBuffer.wrap(value)).toString();
             return text.chars().anyMatch(ValueTextDecoder::isControl) ? null : text;
         } catch (CharacterCodingException | IllegalArgumentException notText) {
             return null;
         }
+    }
+
+    /**
+     * Returns the charset of a content type, or UTF-8 if it names none. Throws {@link
+     * IllegalArgumentException} for an unknown charset.
+     */
+    public static Charset charsetOf(@Nullable String contentType) {
+        Matcher named = CHARSET.matcher(contentType == null ? "" : contentType);
+        return named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
     }
 
     private static boolean isControl(int c) {

@@ -4,6 +4,7 @@ import dev.minidynamo.dashboard.bigscreen.BigScreen;
 import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleService;
@@ -67,7 +68,9 @@ class BigScreenController {
     String update(ConsoleFields form, Model model) {
         ClusterSnapshot snapshot = poller.snapshot();
         model.addAttribute("screen", BigScreen.of(snapshot, follow(form), history))
-                .addAttribute("form", form.request(snapshot.config()))
+                .addAttribute("form", form.request(snapshot))
+                .addAttribute("words", new DisplayFormat())
+                .addAttribute("now", System.currentTimeMillis())
                 .addAttribute("values", hub.values())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
@@ -88,11 +91,15 @@ class BigScreenController {
     /** Sends a request to a node, and redirects to the page, which lists the answer. */
     @PostMapping("/" + PAGE)
     ResponseEntity<Void> send(ConsoleFields form) {
-        ConsoleForm request = form.request(poller.snapshot().config());
+        ConsoleForm request = form.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {
             throw new IllegalArgumentException("The operation must be get, put or delete.");
         }
-        poller.choose(request.key().key());
+        Key key = request.key().key();
+        poller.choose(key);
+        if (request.deletes() && request.context().isEmpty()) {
+            request = request.withContext(history.contextOfLastRead(key));
+        }
         history.add(request, console.run(request), poller.snapshot());
         poller.pollSoon();
         // The address is relative, because a proxy may serve the dashboard below another path.

@@ -32,6 +32,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -111,7 +112,7 @@ class PageController {
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
                 .addAttribute("addresses", console)
-                .addAttribute("form", fields.keyAndValue().request(snapshot.config()))
+                .addAttribute("form", fields.keyAndValue().request(snapshot))
                 .addAttribute("categories", EventTimeline.CATEGORIES)
                 .addAttribute("scenarios", scenarios.all())
                 .addAttribute("shown", scenarios.shown(scenario))
@@ -170,10 +171,19 @@ class PageController {
         String keeper = query.keeper();
         String target = query.target();
         if (!keeper.isEmpty()) {
-            model.addAttribute("keeper", keeper).addAttribute("target", target);
+            model.addAttribute("keeper", keeper)
+                    .addAttribute("target", target)
+                    .addAttribute("from", query.from());
             try {
                 HintPage page = console.listHints(keeper, target, query.from());
-                model.addAttribute("hints", page.hints().stream().map(ListedHint::of).toList())
+                model.addAttribute(
+                                "hints",
+                                page.hints().stream()
+                                        .map(ListedHint::of)
+                                        .sorted(
+                                                Comparator.comparingLong(ListedHint::writtenMillis)
+                                                        .reversed())
+                                        .toList())
                         .addAttribute("nextHints", page.cursor());
             } catch (IOException e) {
                 model.addAttribute("hintsProblem", e.getMessage());
@@ -188,7 +198,7 @@ class PageController {
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
             Model model) {
         try {
-            ConsoleForm form = fields.request(poller.snapshot().config());
+            ConsoleForm form = fields.request(poller.snapshot());
             ConsoleResult result = console.run(form);
             if (choose(fields) != null) {
                 history.add(form, result, poller.snapshot());
@@ -197,7 +207,8 @@ class PageController {
                     .addAttribute("result", result)
                     .addAttribute("now", System.currentTimeMillis()); // the time of the answer
         } catch (IllegalArgumentException e) {
-            model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""));
+            model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""))
+                    .addAttribute("unsent", true);
         }
         if (fragment != null) {
             poller.pollSoon();

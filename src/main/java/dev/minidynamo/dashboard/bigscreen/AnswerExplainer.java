@@ -7,10 +7,14 @@ import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.ExplainResponse.Replica;
 import dev.minidynamo.dashboard.bigscreen.ConsoleAnswer.Outcome;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+
+import org.springframework.util.StringUtils;
 
 import java.util.Comparator;
 import java.util.List;
@@ -22,19 +26,29 @@ import java.util.function.Predicate;
 
 /**
  * Says in one short sentence why a request of the console got its answer. The sentences are in the
- * past tense, because they stay on the screen while the cluster changes. For unusual outcomes, the
- * sentence is that of the console.
+ * past tense, because they stay on the screen while the cluster changes. They claim only what a
+ * node has confirmed or reported, so a node that had not answered yet is not named. For unusual
+ * outcomes, the sentence is that of the console.
  */
 final class AnswerExplainer {
 
     private final ConsoleForm form;
     private final ConsoleResult result;
     private final ClusterSnapshot cluster;
+    private final List<ConsoleAnswer> earlier;
 
-    AnswerExplainer(ConsoleForm form, ConsoleResult result, ClusterSnapshot cluster) {
+    /** A write that a read has missed, and the node that has it as a copy or as a hint. */
+    private record MissedWrite(String node, CellPreview cell) {}
+
+    AnswerExplainer(
+            ConsoleForm form,
+            ConsoleResult result,
+            ClusterSnapshot cluster,
+            List<ConsoleAnswer> earlier) {
         this.form = form;
         this.result = result;
         this.cluster = cluster;
+        this.earlier = earlier;
     }
 
     Outcome outcome() {
@@ -44,7 +58,7 @@ final class AnswerExplainer {
         }
         return switch (response.outcome()) {
             case "written" -> form.puts() ? Outcome.STORED : Outcome.DELETED;
-            case "found" -> missedCopy(response).isPresent() ? Outcome.OLD : Outcome.FOUND;
+            case "found" -> missedWrite(response).isPresent() ? Outcome.OLD : Outcome.FOUND;
             case "not found" -> Outcome.NOT_FOUND;
             case "indeterminate", "disk full" -> Outcome.UNCERTAIN;
             case null, default -> Outcome.REFUSED;
@@ -66,18 +80,23 @@ final class AnswerExplainer {
 
     private String whyWritten(ExplainResponse response) {
         if (!form.context().isEmpty()) {
-            String write = form.puts() ? quoted(ValueLabel.ofText(form.value()), "It") : "It";
-            return write + " replaced the values that the client had read.";
+            return form.puts()
+                    ? quoted(ValueLabel.ofText(form.value()), "It")
+                            + " replaced the values that the client had read."
+                    : "It removed the values that the client had read.";
+        }
+        List<String> ahead = nodes(response, replica -> replica.kind() == Kind.SUPERSEDED);
+        if (!ahead.isEmpty()) {
+            return list(ahead) + " already had a later write.";
         }
         List<String> owners =
-                nodes(response, replica -> replica.standsFor() == null && wasSent(replica));
+                nodes(response, replica -> replica.standsFor() == null && hasStored(replica));
         List<String> keepers =
-                nodes(response, replica -> replica.standsFor() != null && wasSent(replica));
+                nodes(response, replica -> replica.standsFor() != null && hasStored(replica));
         if (keepers.isEmpty() && response.hinted().isEmpty()) {
-            List<String> first = nodes(response, replica -> replica.kind().isAnswer());
-            return first.size() == 1
-                    ? "The copy on %s was enough.".formatted(list(first))
-                    : "The copies on %s were enough.".formatted(list(first));
+            return owners.size() == 1
+                    ? "The copy on %s was enough.".formatted(list(owners))
+                    : "The copies on %s were enough.".formatted(list(owners));
         }
         if (keepers.isEmpty()) {
             return "It went to %s, with a hint for %s."
@@ -85,7 +104,7 @@ final class AnswerExplainer {
         }
         Set<String> targets = new TreeSet<>();
         response.replicas().stream()
-                .filter(AnswerExplainer::wasSent)
+                .filter(AnswerExplainer::hasStored)
                 .map(Replica::standsFor)
                 .filter(Objects::nonNull)
                 .forEach(targets::add);
@@ -100,11 +119,9 @@ final class AnswerExplainer {
     }
 
     private String whyRead(ExplainResponse response) {
-        Optional<CellPreview> missed = missedCopy(response);
+        Optional<MissedWrite> missed = missedWrite(response);
         if (missed.isPresent()) {
-            return "%s could not reach the other side, which had %s."
-                    .formatted(
-                            form.node(), quoted(ValueLabel.newest(missed.get()), "a later write"));
+            return whyMissed(response, missed.get());
         }
         int values = response.siblings().size();
         if (values > 1) {
@@ -112,65 +129,141 @@ final class AnswerExplainer {
                     ? "Neither write had seen the other. Unlike most keys, this one keeps both."
                     : "No write had seen the others, so this key kept all %d.".formatted(values);
         }
-        String answered = list(nodes(response, replica -> replica.kind().isAnswer()));
-        if (!cluster.unreachableFrom(form.node()).isEmpty()) {
+        List<String> answering = answering(response);
+        String answered = list(answering);
+        if (cluster.nodes().stream().anyMatch(node -> isOnOtherSide(node.id()))
+                && answering.stream().noneMatch(this::isOnOtherSide)) {
             return "%s answered from what its own side had.".formatted(form.node());
         }
         if (result.mayBeOld()) {
-            return "Only %s answered, so this may be old.".formatted(answered);
+            return "Only %s answered.".formatted(answered);
         }
         if (outcome() == Outcome.NOT_FOUND) {
             return "%s answered, and %s.".formatted(answered, response.why());
         }
-        if (!response.place().primaries().contains(form.node())) {
+        if (!response.place().primaries().contains(form.node())
+                && !answering.contains(form.node())) {
             return "%s is not an owner, so it got the answers of %s."
                     .formatted(form.node(), answered);
         }
-        return response.context() == null
-                ? "The last write wins; earlier ones are lost. %s answered.".formatted(answered)
-                : "%s knew of no other value.".formatted(answered);
+        return overwritten(response)
+                .map(value -> "The last write wins, so “%s” is lost.".formatted(value.text()))
+                .orElse(answered + " answered.");
+    }
+
+    private String whyMissed(ExplainResponse response, MissedWrite missed) {
+        String write = quoted(ValueLabel.newest(missed.cell), "a later write");
+        String answered = list(answering(response));
+        if ("strict".equals(response.mode())) {
+            return "%s lacked %s. A strict read can miss a sloppy write."
+                    .formatted(answered, write);
+        }
+        return isOnOtherSide(missed.node)
+                ? "%s could not reach the other side, which had %s.".formatted(form.node(), write)
+                : "Only %s answered, and %s had %s.".formatted(answered, missed.node, write);
+    }
+
+    /** Returns the last value of the console that the value of this read has replaced. */
+    private Optional<ValueLabel> overwritten(ExplainResponse response) {
+        if (cluster.ring().keepsSiblings(form.key().key())) {
+            return Optional.empty();
+        }
+        return earlier.reversed().stream()
+                .filter(answer -> answer.outcome() == Outcome.STORED)
+                .filter(answer -> answer.versionMillis() < versionMillis(response))
+                .map(ConsoleAnswer::written)
+                .filter(Objects::nonNull)
+                .filter(value -> value.literal() && !ValueLabel.of(response).contains(value))
+                .findFirst();
     }
 
     private String whyRefused(ExplainResponse response) {
-        List<String> unreachable = nodes(response, replica -> replica.kind() == Kind.DOWN);
-        int owners = response.place().primaries().size();
-        long reachable =
-                response.replicas().stream().filter(replica -> replica.kind() != Kind.DOWN).count();
-        if (unreachable.isEmpty() || reachable >= response.required()) {
+        String why = response.why();
+        if (why == null) {
             return result.headline();
         }
-        String needed =
-                "strict".equals(response.mode())
-                        ? "%d of the %d owners".formatted(response.required(), owners)
-                        : response.required() + " nodes";
-        return "It needed %s, but %s could not reach %s."
-                .formatted(needed, form.node(), list(unreachable));
+        boolean strict = "strict".equals(response.mode());
+        List<String> unreachable = unreachable(response, strict);
+        int owners = response.place().primaries().size();
+        int candidates = owners + (strict ? 0 : response.place().fallbacks().size());
+        if (candidates - unreachable.size() < response.required() && !unreachable.isEmpty()) {
+            String needed =
+                    strict
+                            ? "%d of the %d owners".formatted(response.required(), owners)
+                            : DisplayFormat.count(response.required(), "node");
+            return "It needed %s, but %s could not reach %s."
+                    .formatted(needed, form.node(), list(unreachable));
+        }
+        List<String> answering =
+                nodes(
+                        response,
+                        replica -> replica.standsFor() == null && replica.kind().isAnswer());
+        if (form.reads() && !unreachable.isEmpty() && answering.size() < response.required()) {
+            return "It needed %s, but %s."
+                    .formatted(
+                            DisplayFormat.count(response.required(), "answer"),
+                            answering.isEmpty()
+                                    ? "no owner answered"
+                                    : "of the owners only " + list(answering) + " answered");
+        }
+        return StringUtils.capitalize(why) + ".";
     }
 
     /**
-     * Returns the newest copy on the other side of a split, if it is newer than the answer to a
-     * read. Copies with siblings are left out, because a later one need not replace an earlier one.
+     * Returns the nodes that the coordinator could not reach. Its answer does not list the
+     * fallbacks that are down, so these are taken from the state of the cluster.
      */
-    private Optional<CellPreview> missedCopy(ExplainResponse response) {
-        List<String> otherSide = cluster.unreachableFrom(form.node());
-        long answeredMillis = Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
+    private List<String> unreachable(ExplainResponse response, boolean strict) {
+        Set<String> down = new TreeSet<>(nodes(response, replica -> replica.kind() == Kind.DOWN));
+        if (!strict) {
+            List<String> listed = nodes(response, _ -> true);
+            response.place().fallbacks().stream()
+                    .filter(node -> !listed.contains(node))
+                    .filter(node ->
+                            !cluster.runs(node)
+                                    || cluster.unreachableFrom(form.node()).contains(node))
+                    .forEach(down::add);
+        }
+        return List.copyOf(down);
+    }
+
+    /**
+     * Returns the newest write on the nodes that did not answer a read, if it is newer than the
+     * answer. Siblings are left out, because a later one need not replace an earlier one.
+     */
+    private Optional<MissedWrite> missedWrite(ExplainResponse response) {
+        List<String> answering = answering(response);
+        long answeredMillis = versionMillis(response);
         return cluster.copies().compare(form.key().key(), cluster.ring()).holdings().stream()
-                .filter(holding -> otherSide.contains(holding.node().value()))
-                .map(holding -> holding.copy())
-                .filter(Objects::nonNull)
-                .filter(copy -> response.context() == null && !copy.unreadable())
-                .filter(copy -> copy.version().wallMillis() > answeredMillis)
-                .filter(copy -> answeredMillis > 0 || !copy.alive().isEmpty())
-                .max(Comparator.comparing(CellPreview::version));
+                .filter(holding -> !answering.contains(holding.node().value()))
+                .flatMap(holding ->
+                        holding.cells().map(cell -> new MissedWrite(holding.node().value(), cell)))
+                .filter(write -> response.context() == null && !write.cell.unreadable())
+                .filter(write -> write.cell.version().wallMillis() > answeredMillis)
+                .filter(write -> answeredMillis > 0 || !write.cell.alive().isEmpty())
+                .max(Comparator.comparing(write -> write.cell.version()));
+    }
+
+    private boolean isOnOtherSide(String node) {
+        return NetworkSplit.of(cluster)
+                .filter(split -> split.separates(form.node(), node))
+                .isPresent();
+    }
+
+    private static long versionMillis(ExplainResponse response) {
+        return Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
+    }
+
+    private static List<String> answering(ExplainResponse response) {
+        return nodes(response, replica -> replica.kind().isAnswer());
     }
 
     private static String quoted(ValueLabel label, String otherwise) {
         return label.literal() ? "“" + label.text() + "”" : otherwise;
     }
 
-    /** Whether a node has stored the write, or had not answered yet. */
-    private static boolean wasSent(Replica replica) {
-        return replica.kind().isAnswer() || replica.kind() == Kind.PENDING;
+    private static boolean hasStored(Replica replica) {
+        return replica.kind() == Kind.ACK;
     }
 
     private static List<String> nodes(ExplainResponse response, Predicate<Replica> filter) {

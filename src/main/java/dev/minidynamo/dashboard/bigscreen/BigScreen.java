@@ -13,7 +13,6 @@ import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
-import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -111,12 +110,12 @@ public record BigScreen(
     }
 
     private static List<HintTag> joined(List<HintTag> hints) {
-        Map<List<ValueLabel>, List<String>> targets = new LinkedHashMap<>();
+        Map<HintTag, List<String>> targets = new LinkedHashMap<>();
         for (HintTag hint : hints) {
-            targets.computeIfAbsent(hint.values(), _ -> new ArrayList<>()).add(hint.target());
+            targets.computeIfAbsent(hint.withTarget(""), _ -> new ArrayList<>()).add(hint.target());
         }
         return targets.entrySet().stream()
-                .map(same -> new HintTag(DisplayFormat.list(same.getValue()), same.getKey()))
+                .map(same -> same.getKey().withTarget(DisplayFormat.list(same.getValue())))
                 .toList();
     }
 }

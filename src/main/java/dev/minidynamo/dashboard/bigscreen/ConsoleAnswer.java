@@ -1,11 +1,14 @@
 package dev.minidynamo.dashboard.bigscreen;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
+import dev.minidynamo.dashboard.console.KeptMetadata;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
@@ -21,17 +24,23 @@ import java.util.Locale;
  * @param written the value of a put that is no merge; otherwise null
  * @param found the values that a read has returned
  * @param why one sentence that explains the outcome
- * @param merge the write that replaces the values of this read, if it has returned several
+ * @param versionMillis the time in the version that was written or read; 0 if there is none
+ * @param context the context of a read of a key that keeps siblings; otherwise empty
+ * @param merged the value that is proposed to replace those of a read, if it has returned several
  */
 public record ConsoleAnswer(
         Key key,
         String verb,
         @Nullable ValueLabel written,
         String node,
+        String mode,
         Outcome outcome,
         List<ValueLabel> found,
         String why,
-        @Nullable Merge merge) {
+        long versionMillis,
+        String context,
+        @Nullable String merged,
+        KeptMetadata kept) {
 
     /** A longer proposal is edited in the console of the whole page. */
     static final int MAX_MERGED_LENGTH = 1_000;
@@ -58,21 +67,27 @@ public record ConsoleAnswer(
         }
     }
 
-    /** The proposed value, and the context of the read. */
-    public record Merge(String value, String context) {}
-
-    static ConsoleAnswer of(ConsoleForm form, ConsoleResult result, ClusterSnapshot cluster) {
-        AnswerExplainer explainer = new AnswerExplainer(form, result, cluster);
+    /** Describes an answer, which follows the {@code earlier} ones about the same key. */
+    static ConsoleAnswer of(
+            ConsoleForm form,
+            ConsoleResult result,
+            ClusterSnapshot cluster,
+            List<ConsoleAnswer> earlier) {
+        AnswerExplainer explainer = new AnswerExplainer(form, result, cluster, earlier);
         ExplainResponse response = result.response();
         return new ConsoleAnswer(
                 form.key().key(),
                 verb(form),
                 form.puts() && form.context().isEmpty() ? ValueLabel.ofText(form.value()) : null,
                 ValueTextDecoder.truncate(form.node(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(form.mode(), MAX_TEXT_LENGTH),
                 explainer.outcome(),
                 response == null ? List.of() : ValueLabel.of(response),
                 ValueTextDecoder.truncate(explainer.why(), MAX_TEXT_LENGTH),
-                merge(result));
+                response == null ? 0 : requireNonNullElse(response.writtenAtMillis(), 0L),
+                response == null ? "" : requireNonNullElse(response.context(), ""),
+                merged(result),
+                result.kept(form));
     }
 
     private static String verb(ConsoleForm form) {
@@ -83,7 +98,7 @@ public record ConsoleAnswer(
         return form.mode().equals("strict") ? "Strict " + verb.toLowerCase(Locale.ROOT) : verb;
     }
 
-    private static @Nullable Merge merge(ConsoleResult result) {
+    private static @Nullable String merged(ConsoleResult result) {
         ExplainResponse response = result.response();
         if (response == null
                 || response.context() == null
@@ -92,6 +107,6 @@ public record ConsoleAnswer(
             return null;
         }
         String value = result.merged(ConsoleValueFormat.TEXT);
-        return value.length() > MAX_MERGED_LENGTH ? null : new Merge(value, response.context());
+        return value.length() > MAX_MERGED_LENGTH ? null : value;
     }
 }

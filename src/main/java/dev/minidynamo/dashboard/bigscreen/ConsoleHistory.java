@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.bigscreen;
 
+import dev.minidynamo.dashboard.bigscreen.ConsoleAnswer.Outcome;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
@@ -29,7 +30,7 @@ public final class ConsoleHistory {
 
     /** Adds the answer to a request; throws {@link IllegalArgumentException} for an invalid key. */
     public synchronized void add(ConsoleForm form, ConsoleResult result, ClusterSnapshot cluster) {
-        answers.addLast(ConsoleAnswer.of(form, result, cluster));
+        answers.addLast(ConsoleAnswer.of(form, result, cluster, allAbout(form.key().key())));
         if (answers.size() > MAX_ANSWERS) {
             answers.removeFirst();
         }
@@ -37,9 +38,22 @@ public final class ConsoleHistory {
 
     /** Returns the last answers about a key, the oldest first. */
     synchronized List<ConsoleAnswer> about(Key key) {
-        List<ConsoleAnswer> all =
-                answers.stream().filter(answer -> answer.key().equals(key)).toList();
+        List<ConsoleAnswer> all = allAbout(key);
         return all.subList(Math.max(0, all.size() - MAX_SHOWN), all.size());
+    }
+
+    private List<ConsoleAnswer> allAbout(Key key) {
+        return answers.stream().filter(answer -> answer.key().equals(key)).toList();
+    }
+
+    /** Returns the context of the last read of a key; empty if a write has followed it. */
+    public synchronized String contextOfLastRead(Key key) {
+        return allAbout(key).reversed().stream()
+                .filter(answer ->
+                        answer.outcome() != Outcome.REFUSED && answer.outcome() != Outcome.FAILED)
+                .findFirst()
+                .map(ConsoleAnswer::context)
+                .orElse("");
     }
 
     /** Returns the key of the last request. */

@@ -9,15 +9,17 @@ import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The sentence of the big screen about its key: whether the copies agree, and why not. */
 record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSplit split) {
@@ -57,10 +59,7 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
     private Set<ValueLabel> valuesOn(List<String> side) {
         return copies.holdings().stream()
                 .filter(holding -> side.contains(holding.node().value()))
-                .flatMap(holding ->
-                        Stream.concat(
-                                Stream.ofNullable(holding.copy()),
-                                holding.hints().stream().map(Hint::cell)))
+                .flatMap(Holding::cells)
                 .flatMap(cell -> ValueLabel.of(cell).stream())
                 .collect(Collectors.toSet());
     }
@@ -69,17 +68,24 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
         String missed =
                 "%s %s missed a write of %s."
                         .formatted(list(behind), behind.size() == 1 ? "has" : "have", label);
-        List<String> keepers =
-                copies.holdings().stream()
-                        .filter(holding ->
-                                holding.hints().stream()
-                                        .anyMatch(hint -> behind.contains(hint.target().value())))
-                        .map(holding -> holding.node().value())
-                        .toList();
+        Set<String> keepers = new LinkedHashSet<>();
+        Set<Version> writes = new HashSet<>();
+        for (Holding holding : copies.holdings()) {
+            for (Hint hint : holding.hints()) {
+                if (behind.contains(hint.target().value()) && !copies.isReplaced(hint.cell())) {
+                    keepers.add(holding.node().value());
+                    writes.add(hint.cell().version());
+                }
+            }
+        }
         return keepers.isEmpty()
                 ? missed
-                : "%s %s %s it as a hint."
-                        .formatted(missed, list(keepers), keepers.size() == 1 ? "keeps" : "keep");
+                : "%s %s %s %s."
+                        .formatted(
+                                missed,
+                                list(List.copyOf(keepers)),
+                                keepers.size() == 1 ? "keeps" : "keep",
+                                writes.size() == 1 ? "it as a hint" : "hints");
     }
 
     private String agreed(CellPreview copy) {

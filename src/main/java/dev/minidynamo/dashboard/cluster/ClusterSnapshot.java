@@ -103,6 +103,12 @@ public record ClusterSnapshot(
                 .filter(node -> !node.report().store().log().spaceShort());
     }
 
+    /** Returns the mode of requests that name none: strict if any node has reported it. */
+    public String mode() {
+        boolean strict = nodes.stream().anyMatch(node -> "strict".equals(node.report().mode()));
+        return strict ? "strict" : "sloppy";
+    }
+
     public long up() {
         return healthy().count();
     }
@@ -150,10 +156,16 @@ public record ClusterSnapshot(
 
     /**
      * Returns the number that the button <i>Heal all</i> shows: members that are starting, paused,
-     * down or unknown, and links that are cut or slow.
+     * down or unknown, and links that are cut or slow. The cuts of a split count as one fault.
      */
     public long faults() {
-        return members().filter(node -> node.condition().stopped()).count() + links.size();
+        long stopped = members().filter(node -> node.condition().stopped()).count();
+        NetworkSplit split = NetworkSplit.of(this).filter(NetworkSplit::cut).orElse(null);
+        return split == null
+                ? stopped + links.size()
+                : stopped
+                        + 1
+                        + links.stream().filter(link -> !split.separates(link.a, link.b)).count();
     }
 
     /**

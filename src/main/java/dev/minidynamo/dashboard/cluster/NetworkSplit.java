@@ -43,6 +43,11 @@ public record NetworkSplit(List<List<String>> sides, boolean cut) {
         return sides.size() < 2 ? Optional.empty() : Optional.of(sides);
     }
 
+    /** Whether two nodes are on different sides. */
+    public boolean separates(String a, String b) {
+        return sideOf(a) != 0 && sideOf(b) != 0 && sideOf(a) != sideOf(b);
+    }
+
     /** Returns the number of a node's side, from 1; 0 if the node is on no side. */
     public int sideOf(String node) {
         return 1

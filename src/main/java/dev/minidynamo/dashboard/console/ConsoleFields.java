@@ -2,6 +2,8 @@ package dev.minidynamo.dashboard.console;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,10 @@ import java.util.Locale;
 /**
  * The fields of a console, in a form or a link. Each of them may be missing.
  *
- * @param contextOf the encoded key for which {@code context} was read
+ * @param contextOf the encoded key for which {@code context}, {@code keptType} and {@code
+ *     keptExpiry} were read
+ * @param valueRequired whether a put of an empty value is refused. The pages ask for this, because
+ *     their field Value is also empty after a Get
  */
 public record ConsoleFields(
         @Nullable String operation,
@@ -24,7 +29,10 @@ public record ConsoleFields(
         @Nullable String w,
         @Nullable String mode,
         @Nullable String context,
-        @Nullable String contextOf) {
+        @Nullable String contextOf,
+        @Nullable String keptType,
+        @Nullable Long keptExpiry,
+        @Nullable Boolean valueRequired) {
 
     public EncodedKey encodedKey() {
         return EncodedKey.of(requireNonNullElse(key, ""), requireNonNullElse(keyEncoded, ""));
@@ -33,22 +41,49 @@ public record ConsoleFields(
     /** Returns the fields that a link to the page may enter into the console. */
     public ConsoleFields keyAndValue() {
         return new ConsoleFields(
-                null, null, key, keyEncoded, value, null, null, null, null, null, null);
+                null,
+                null,
+                key,
+                keyEncoded,
+                value,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Returns the request, with defaults for the missing fields. */
-    public ConsoleForm request(ClusterConfig config) {
+    public ConsoleForm request(ClusterSnapshot cluster) {
+        ClusterConfig config = cluster.config();
         boolean sameKey = contextOf == null || contextOf.equals(encodedKey().encoded());
         return new ConsoleForm(
                 requireNonNullElse(operation, "get").toLowerCase(Locale.ROOT),
-                requireNonNullElse(node, config.ids().getFirst().value()),
+                requireNonNullElse(node, firstRunningNode(cluster)),
                 encodedKey(),
                 // HTML forms end each line with \r\n, the console's script with \n.
                 requireNonNullElse(value, "").replace("\r\n", "\n"),
                 ConsoleValueFormat.of(requireNonNullElse(format, "text")),
                 requireNonNullElse(r, String.valueOf(config.r())),
                 requireNonNullElse(w, String.valueOf(config.w())),
-                requireNonNullElse(mode, "sloppy"),
-                sameKey ? requireNonNullElse(context, "").strip() : "");
+                requireNonNullElse(mode, cluster.mode()),
+                sameKey ? requireNonNullElse(context, "").strip() : "",
+                sameKey
+                        ? new KeptMetadata(
+                                requireNonNullElse(keptType, ""),
+                                requireNonNullElse(keptExpiry, 0L))
+                        : KeptMetadata.NONE,
+                Boolean.TRUE.equals(valueRequired));
+    }
+
+    private static String firstRunningNode(ClusterSnapshot cluster) {
+        return cluster.running()
+                .map(NodeSnapshot::id)
+                .findFirst()
+                .orElse(cluster.config().ids().getFirst().value());
     }
 }

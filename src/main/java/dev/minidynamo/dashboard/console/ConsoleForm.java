@@ -5,6 +5,7 @@ import dev.minidynamo.client.NodeClient;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Locale;
  *
  * @param context the context that an earlier read returned, if a write replaces the values of that
  *     read; otherwise empty
+ * @param valueRequired whether a put of an empty value is refused
  */
 public record ConsoleForm(
         String operation,
@@ -23,7 +25,9 @@ public record ConsoleForm(
         String r,
         String w,
         String mode,
-        String context) {
+        String context,
+        KeptMetadata kept,
+        boolean valueRequired) {
 
     /**
      * The maximum size of a value in the arguments of curl, in bytes. A longer value is piped.
@@ -39,17 +43,41 @@ public record ConsoleForm(
         return operation.equals("put");
     }
 
+    public boolean deletes() {
+        return operation.equals("delete");
+    }
+
+    /** Returns the same request with the context of a read. */
+    public ConsoleForm withContext(String read) {
+        return new ConsoleForm(
+                operation, node, key, value, format, r, w, mode, read, kept, valueRequired);
+    }
+
     String method() {
         return operation.toUpperCase(Locale.ROOT);
     }
 
     NodeClient.@Nullable Body body() {
-        return puts() ? new NodeClient.Body(format.contentType, format.parse(value)) : null;
+        return puts() ? new NodeClient.Body(contentType(), bytes()) : null;
+    }
+
+    private String contentType() {
+        return kept.type().isEmpty() ? format.contentType : kept.type();
+    }
+
+    private byte[] bytes() {
+        if (valueRequired && value.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "The field Value is empty, so nothing was stored. The page Keys can store an"
+                        + " empty value.");
+        }
+        return format.parse(value, contentType());
     }
 
     String path() {
         String quorum = reads() ? "&r=" + EncodedKey.encode(r) : "&w=" + EncodedKey.encode(w);
-        return "/kv?key=" + key.encoded() + quorum + "&mode=" + EncodedKey.encode(mode);
+        String ttl = puts() ? kept.ttlParameter(System.currentTimeMillis()) : "";
+        return "/kv?key=" + key.encoded() + quorum + "&mode=" + EncodedKey.encode(mode) + ttl;
     }
 
     /**
@@ -65,13 +93,17 @@ public record ConsoleForm(
         if (!puts()) {
             return curl + (reads() ? "" : "-X DELETE ") + url;
         }
-        String put = curl + "-X PUT -H " + quoted("Content-Type: " + format.contentType);
-        if (format != ConsoleValueFormat.HEX
-                && value.getBytes(StandardCharsets.UTF_8).length < MAX_ARGUMENT_BYTES) {
+        String put = curl + "-X PUT -H " + quoted("Content-Type: " + contentType());
+        byte[] bytes = bytes();
+        boolean asTyped = Arrays.equals(bytes, value.getBytes(StandardCharsets.UTF_8));
+        if (asTyped && bytes.length < MAX_ARGUMENT_BYTES) {
             return put + " --data-raw " + quoted(value) + " " + url;
         }
-        String bytes = format == ConsoleValueFormat.HEX ? " | xxd -r -p | " : " | ";
-        return "printf %s " + quoted(value) + bytes + put + " --data-binary @- " + url;
+        String input =
+                asTyped
+                        ? quoted(value)
+                        : quoted(ConsoleValueFormat.HEX.show(bytes, null)) + " | xxd -r -p";
+        return "printf %s " + input + " | " + put + " --data-binary @- " + url;
     }
 
     private static String quoted(String text) {

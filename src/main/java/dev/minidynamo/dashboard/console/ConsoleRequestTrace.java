@@ -36,7 +36,7 @@ final class ConsoleRequestTrace {
             String outcome) {
         String node = form.node();
         ConsoleRequestTrace trace = new ConsoleRequestTrace(node);
-        String request = form.operation() + " " + form.key().text();
+        String request = form.operation() + " " + form.key().visible();
         trace.add("client", "", node, "A client sends " + node + " a request: " + request);
         if (placement.token() != null) {
             String owners = String.join(", ", placement.primaries());

@@ -3,12 +3,14 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.ExplainResponse.Replica;
 import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,9 @@ public record ConsoleResult(
         String curl,
         List<ConsoleRequestTrace.Step> trace) {
 
+    /** Text without the structure of JSON, in which a comma therefore separates items. */
+    private static final Pattern PLAIN_LIST = Pattern.compile("[^\"{}\\[\\]\\n]*");
+
     /** The answer of one replica, as a word and as a phrase. */
     public record Row(Replica replica, String answer, String meaning) {}
 
@@ -51,17 +56,32 @@ public record ConsoleResult(
         return binary ? ConsoleValueFormat.HEX : chosen;
     }
 
-    /** Returns all distinct siblings, as a proposal for the merged value. */
+    /**
+     * Proposes a merged value: all distinct siblings. Lists such as "milk, bread" and "milk, eggs"
+     * are merged by their items.
+     */
     public String merged(ConsoleValueFormat chosen) {
         ConsoleValueFormat format = mergeFormat(chosen);
-        return response == null
-                ? ""
-                : response.siblings().stream()
-                        .map(sibling -> format.show(sibling.bytes(), sibling.contentType()))
-                        .distinct()
-                        .collect(
-                                Collectors.joining(
-                                        format == ConsoleValueFormat.TEXT ? ", " : "\n"));
+        boolean text = format == ConsoleValueFormat.TEXT;
+        List<String> merged = new ArrayList<>();
+        for (SiblingValue sibling :
+                response == null ? List.<SiblingValue>of() : response.siblings()) {
+            String shown = format.show(sibling.bytes(), sibling.contentType());
+            boolean list = text && PLAIN_LIST.matcher(shown).matches();
+            Stream<String> items = list ? Stream.of(shown.split(", ", -1)) : Stream.of(shown);
+            merged.addAll(items.filter(item -> !merged.contains(item)).toList());
+        }
+        return String.join(text ? ", " : "\n", merged);
+    }
+
+    /** Returns what the next Put of the key can keep: what a read has found, or a put has kept. */
+    public KeptMetadata kept(ConsoleForm form) {
+        if (form.reads() && response != null && "found".equals(response.outcome())) {
+            return KeptMetadata.of(response, form.format());
+        }
+        boolean gone =
+                form.deletes() ? good : response != null && "not found".equals(response.outcome());
+        return gone ? KeptMetadata.NONE : form.kept();
     }
 
     /** Says for which nodes a write has left hints, and where; empty if it has left none. */
@@ -98,6 +118,11 @@ public record ConsoleResult(
         if (response == null) {
             return refused(answer.refusal(form.node()), curl);
         }
+        if (answer.status() == HttpStatus.BAD_REQUEST.value() && deletesUnreadCart(form, cluster)) {
+            return refused(
+                    "Delete removes only the values that the client has read. Press Get first.",
+                    curl);
+        }
         List<String> unreachable = cluster.unreachableFrom(form.node());
         boolean mayBeOld = mayBeOld(response, cluster.config(), unreachable.size());
         String headline =
@@ -122,6 +147,12 @@ public record ConsoleResult(
                 rounds,
                 curl,
                 ConsoleRequestTrace.of(form, response.place(), rounds, headline));
+    }
+
+    private static boolean deletesUnreadCart(ConsoleForm form, ClusterSnapshot cluster) {
+        return form.deletes()
+                && form.context().isEmpty()
+                && cluster.ring().keepsSiblings(form.key().key());
     }
 
     private static boolean isStrict(ExplainResponse response) {

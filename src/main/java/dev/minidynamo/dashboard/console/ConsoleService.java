@@ -84,8 +84,20 @@ public class ConsoleService {
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
         } catch (IOException e) {
-            return ConsoleResult.refused(form.node() + " did not answer.", curl);
+            return ConsoleResult.refused(silence(form.node()), curl);
         }
+    }
+
+    private String silence(String node) {
+        List<String> others =
+                poller.snapshot()
+                        .running()
+                        .map(NodeSnapshot::id)
+                        .filter(id -> !id.equals(node))
+                        .toList();
+        return node
+                + " did not answer."
+                + (others.isEmpty() ? "" : " Try through " + others.getFirst() + ".");
     }
 
     public KeyReplicasReport lookup(EncodedKey key) throws IOException {
@@ -144,8 +156,10 @@ public class ConsoleService {
                         ConsoleValueFormat.JSON,
                         String.valueOf(config().r()),
                         String.valueOf(config().w()),
-                        "sloppy",
-                        /* context= */ "");
+                        poller.snapshot().mode(),
+                        /* context= */ "",
+                        KeptMetadata.NONE,
+                        /* valueRequired= */ false);
         return run(put).good();
     }
 }

@@ -11,15 +11,19 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The formats in which users enter and see values. */
 public enum ConsoleValueFormat {
     TEXT("text/plain; charset=utf-8"),
     JSON("application/json"),
     HEX("application/octet-stream");
+
+    private static final Pattern JSON_TYPE =
+            Pattern.compile("[^;]*[/+]json\\s*(;.*)?", Pattern.CASE_INSENSITIVE);
 
     final String contentType;
 
@@ -37,15 +41,20 @@ public enum ConsoleValueFormat {
                 "The format is \"" + name + "\"; it must be text, json or hex.");
     }
 
-    /** Converts a text to bytes; refuses a text that is not valid in this format. */
-    byte[] parse(String text) {
+    /** Converts a text to the bytes of a value of this type; refuses a text that does not fit. */
+    byte[] parse(String text, String type) {
         if (this == HEX) {
             return hex(text);
         }
-        if (this == JSON) {
+        if (this == JSON || JSON_TYPE.matcher(type).matches()) {
             requireJson(text);
         }
-        return text.getBytes(StandardCharsets.UTF_8);
+        Charset charset = ValueTextDecoder.charsetOf(type);
+        if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException(
+                    "The value has characters that the charset " + charset + " lacks.");
+        }
+        return text.getBytes(charset);
     }
 
     private static void requireJson(String text) {

@@ -296,7 +296,7 @@ public final class ControlService {
                         + " on one side, "
                         + describeSide(snapshot, Link::b)
                         + " on the other";
-        timeline.add("all", "links", "network split", description);
+        timeline.add("all", "links", "network split", "the network is split: " + description);
         poller.pollSoon();
         return "The network is split: " + description + ".";
     }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +113,6 @@ public final class CopyPoller {
                     .forEach((key, state) ->
                             changed.merge(key, node.changedMillis(state), Math::max));
         }
-        Set<Key> unsettled = new HashSet<>();
         for (Key key : List.copyOf(changed.keySet())) {
             KeyCopyComparison copies = unselected.compare(key, ring);
             if (TrafficKeys.contains(key) && copies.isGone()) {
@@ -123,11 +121,9 @@ public final class CopyPoller {
                         key); // the end of the traffic would look like the effect of a fault
             } else if (copies.isNowhere()) {
                 changed.remove(key);
-            } else if (copies.differs() || copies.hasHints()) {
-                unsettled.add(key);
             }
         }
         return new RecentKeyRowSelector.Observation(
-                nowMillis, changed, unsettled, Set.copyOf(chosenUntil.keySet()));
+                nowMillis, changed, Set.copyOf(chosenUntil.keySet()));
     }
 }

@@ -59,6 +59,11 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         public boolean lacksWrite() {
             return state == State.OLD || state == State.CONCURRENT || state == State.MISSING;
         }
+
+        /** Returns the copy and the cells of the hints. */
+        public Stream<CellPreview> cells() {
+            return Stream.concat(Stream.ofNullable(copy), hints.stream().map(Hint::cell));
+        }
     }
 
     public static KeyCopyComparison of(
@@ -155,6 +160,18 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return all.stream().anyMatch(other -> other.includes(cell) && !cell.includes(other));
     }
 
+    /** Whether another copy or hint replaces this one. */
+    public boolean isReplaced(CellPreview cell) {
+        return !cell.unreadable() && isReplaced(cell, readableCells());
+    }
+
+    private List<CellPreview> readableCells() {
+        return holdings.stream()
+                .flatMap(Holding::cells)
+                .filter(cell -> !cell.unreadable())
+                .toList();
+    }
+
     /** Whether an owner is known to lack a write. */
     public boolean differs() {
         return holdings.stream()
@@ -167,14 +184,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
 
     /** Whether the newest known write of the key is a delete, or has expired. */
     boolean isGone() {
-        List<CellPreview> cells =
-                holdings.stream()
-                        .flatMap(holding ->
-                                Stream.concat(
-                                        Stream.ofNullable(holding.copy),
-                                        holding.hints.stream().map(Hint::cell)))
-                        .filter(cell -> !cell.unreadable())
-                        .toList();
+        List<CellPreview> cells = readableCells();
         return !cells.isEmpty() && cells.stream().noneMatch(cell -> hasValue(cell, cells));
     }
 

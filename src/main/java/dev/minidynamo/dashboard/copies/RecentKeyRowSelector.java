@@ -15,13 +15,10 @@ import java.util.Set;
  */
 final class RecentKeyRowSelector {
 
-    /** Few enough to follow all rows at a glance. */
-    static final int DEFAULT_ROWS = 8;
+    /** Few enough to follow all rows at a glance, and to leave the hints and disks in view. */
+    static final int MAX_ROWS = 8;
 
-    /** The table grows to this size while the copies of all its keys differ. */
-    static final int MAX_ROWS = 12;
-
-    /** The time for which a row stays at least, after it has appeared or its copies differed. */
+    /** The time for which a row stays at least, so that it can be read under load. */
     static final long MIN_STAY_MILLIS = 5_000;
 
     private final List<Row> rows = new ArrayList<>();
@@ -33,11 +30,9 @@ final class RecentKeyRowSelector {
      *
      * @param changedMillis the time of the last change of every key that some node has; 0 if the
      *     time is unknown
-     * @param unsettled the keys whose copies differ, or for which hints wait
      * @param chosen the keys that users have chosen. They are replaced last
      */
-    record Observation(
-            long nowMillis, Map<Key, Long> changedMillis, Set<Key> unsettled, Set<Key> chosen) {}
+    record Observation(long nowMillis, Map<Key, Long> changedMillis, Set<Key> chosen) {}
 
     List<Key> keys() {
         return rows.stream().map(Row::key).toList();
@@ -52,9 +47,6 @@ final class RecentKeyRowSelector {
         rows.replaceAll(row -> refreshed(row, observation));
         rows.removeIf(row ->
                 isEvictable(row, observation) && !observation.changedMillis.containsKey(row.key));
-        while (rows.size() > DEFAULT_ROWS && nextToEvict(observation).isPresent()) {
-            nextToEvict(observation).ifPresent(rows::remove);
-        }
         List<Key> shown = keys();
         observation.changedMillis.entrySet().stream()
                 .filter(candidate -> !shown.contains(candidate.getKey()))
@@ -66,25 +58,19 @@ final class RecentKeyRowSelector {
         return new Row(
                 row.key,
                 Math.max(row.changedMillis, observation.changedMillis.getOrDefault(row.key, 0L)),
-                observation.unsettled.contains(row.key)
-                        ? observation.nowMillis + MIN_STAY_MILLIS
-                        : row.staysUntilMillis);
+                row.staysUntilMillis);
     }
 
     private void admit(Key key, long changedMillis, Observation observation) {
         long staysUntil = changedMillis == 0 ? 0 : observation.nowMillis + MIN_STAY_MILLIS;
-        Row row = refreshed(new Row(key, changedMillis, staysUntil), observation);
-        if (rows.size() < DEFAULT_ROWS) {
+        Row row = new Row(key, changedMillis, staysUntil);
+        if (rows.size() < MAX_ROWS) {
             rows.add(row);
             return;
         }
         Row replaced = nextToEvict(observation).orElse(null);
         if (replaced != null && replaced.changedMillis < changedMillis) {
             rows.set(rows.indexOf(replaced), row);
-        } else if (rows.size() < MAX_ROWS
-                && observation.unsettled.containsAll(keys())
-                && observation.nowMillis - changedMillis < MIN_STAY_MILLIS) {
-            rows.add(row);
         }
     }
 

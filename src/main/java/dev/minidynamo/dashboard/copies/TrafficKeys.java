@@ -7,6 +7,9 @@ public final class TrafficKeys {
 
     public static final String PREFIX = "traffic/";
 
+    /** Marks the values of the traffic, which changes no others. */
+    public static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
+
     private TrafficKeys() {}
 
     public static boolean contains(Key key) {

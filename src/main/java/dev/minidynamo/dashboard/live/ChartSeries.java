@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
@@ -22,6 +23,8 @@ public final class ChartSeries {
     /** Long enough to show a failure together with the recovery from it. */
     private static final long MAX_AGE_MILLIS = 300_000;
 
+    private static final String NETWORK = "";
+
     /**
      * One point: the requests per second of all nodes together, and the highest latencies of any
      * node in ms, which are null if there were no requests.
@@ -38,6 +41,7 @@ public final class ChartSeries {
             long divergence,
             boolean divergenceKnown) {}
 
+    /** An event of a node or, with the node {@link #NETWORK}, the start or end of a split. */
     public record Mark(long t, String node, String what) {}
 
     private final Map<String, NodeReport> previousReports = new HashMap<>();
@@ -49,6 +53,8 @@ public final class ChartSeries {
         long now = snapshot.atMillis();
         Sample sample = sampleOf(snapshot);
         samples.addLast(sample);
+        boolean split = NetworkSplit.of(snapshot).filter(NetworkSplit::cut).isPresent();
+        mark(now, NETWORK, split ? "split" : "up");
         samples.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
         marks.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
         return sample;
@@ -129,9 +135,13 @@ public final class ChartSeries {
                     case KILLED, CRASHED, STOPPED -> "down";
                     case STARTING, UNKNOWN -> previous;
                 };
-        if (!what.equals(previous)) {
+        mark(event.atMillis(), node, what);
+    }
+
+    private void mark(long atMillis, String node, String what) {
+        if (!what.equals(lastMarks.getOrDefault(node, "up"))) {
             lastMarks.put(node, what);
-            marks.addLast(new Mark(event.atMillis(), node, what));
+            marks.addLast(new Mark(atMillis, node, what));
         }
     }
 

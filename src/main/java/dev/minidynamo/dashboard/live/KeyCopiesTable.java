@@ -4,14 +4,16 @@ import dev.minidynamo.client.CellPreview;
 import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.client.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.console.VisibleKeyText;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -20,16 +22,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The table "What each node has" of one page, and the key that its ring shows.
  *
  * @param shown the row that the ring shows; null if there is no row
+ * @param more says how many other keys have a value; empty if none is known
  */
 public record KeyCopiesTable(
         List<KeyRow> rows,
         @Nullable KeyRow shown,
+        String more,
         List<HintsAndDiskColumn> columns,
         List<Delivery> deliveries) {
 
@@ -45,8 +52,8 @@ public record KeyCopiesTable(
     /** The time for which the ring prefers a key that a client has written to the traffic. */
     private static final long FOLLOWED_MILLIS = 10_000;
 
-    /** One key; {@code angle} is its place on the ring. */
-    public record KeyRow(EncodedKey key, String label, double angle, List<CopyCell> cells) {
+    /** One key, with its place on the ring and the way from there to its owners. */
+    public record KeyRow(EncodedKey key, String label, RingWalk walk, List<CopyCell> cells) {
 
         /** Returns the label in the parts between which a line may break. */
         public List<String> labelParts() {
@@ -72,7 +79,13 @@ public record KeyCopiesTable(
             String why,
             List<HintTag> hints) {}
 
-    public record HintTag(String target, List<ValueLabel> values) {}
+    /** A hint; {@code old} says whether a later write has replaced its values. */
+    public record HintTag(String target, List<ValueLabel> values, boolean old) {
+
+        public HintTag withTarget(String other) {
+            return new HintTag(other, values, old);
+        }
+    }
 
     /**
      * A write that has just changed a copy or a hint. The ring shows it as a message.
@@ -97,7 +110,7 @@ public record KeyCopiesTable(
             keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
         }
         Key shown = chosen != null || keys.isEmpty() ? chosen : mostActive(snapshot, keys);
-        List<String> names = keys.stream().map(row -> row.key().toString()).toList();
+        List<String> names = keys.stream().map(row -> VisibleKeyText.of(row.key())).toList();
         List<KeyRow> rows = keys.stream().map(key -> row(snapshot, key, names)).toList();
         int shownRow = keys.stream().map(KeyCopyComparison::key).toList().indexOf(shown);
         List<Delivery> deliveries = new ArrayList<>();
@@ -109,8 +122,40 @@ public record KeyCopiesTable(
         return new KeyCopiesTable(
                 rows,
                 shownRow < 0 ? null : rows.get(shownRow),
+                more(snapshot, keys),
                 HintsAndDiskColumn.all(snapshot),
                 deliveries);
+    }
+
+    /** Counts on one node, so the number is a lower bound unless that node has every key. */
+    private static String more(ClusterSnapshot snapshot, List<KeyCopyComparison> rows) {
+        Set<Key> shown = rows.stream().map(KeyCopyComparison::key).collect(Collectors.toSet());
+        long count =
+                snapshot.running()
+                        .mapToLong(node -> otherKeys(snapshot, node, shown))
+                        .max()
+                        .orElse(0);
+        if (count <= 0) {
+            return "";
+        }
+        boolean exact = snapshot.nodes().size() == snapshot.config().n();
+        return (exact ? "" : "At least ") + DisplayFormat.count(count, "more key");
+    }
+
+    private static long otherKeys(ClusterSnapshot snapshot, NodeSnapshot node, Set<Key> shown) {
+        LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
+        LocalCopiesReport report = copies.report();
+        Map<Boolean, Long> aliveByShown =
+                copies.keys().values().stream()
+                        .filter(state -> state.copy() != null && !state.copy().alive().isEmpty())
+                        .collect(
+                                Collectors.partitioningBy(
+                                        state -> shown.contains(Key.of(state.key())),
+                                        Collectors.counting()));
+        // The node's count of its keys is from a slightly different moment than its copies.
+        return report != null && report.complete()
+                ? aliveByShown.getOrDefault(false, 0L)
+                : node.report().store().liveKeys() - aliveByShown.getOrDefault(true, 0L);
     }
 
     /**
@@ -155,16 +200,14 @@ public record KeyCopiesTable(
         EncodedKey encodedKey = EncodedKey.of(key.key());
         return new KeyRow(
                 encodedKey,
-                KeyLabels.of(encodedKey.text(), otherKeys),
-                RingGeometry.degrees(key.key().token()),
-                key.holdings().stream()
-                        .map(holding -> cell(snapshot, key.owners(), holding))
-                        .toList());
+                KeyLabels.of(encodedKey.visible(), otherKeys),
+                RingWalk.of(snapshot.ring(), key.key()),
+                key.holdings().stream().map(holding -> cell(snapshot, key, holding)).toList());
     }
 
-    private static CopyCell cell(ClusterSnapshot snapshot, List<NodeId> owners, Holding holding) {
+    private static CopyCell cell(ClusterSnapshot snapshot, KeyCopyComparison key, Holding holding) {
         boolean current = snapshot.copies().of(holding.node()).isCurrent();
-        int place = owners.indexOf(holding.node()) + 1;
+        int place = key.owners().indexOf(holding.node()) + 1;
         CellPreview copy = holding.copy();
         return new CopyCell(
                 holding.node().value(),
@@ -175,7 +218,11 @@ public record KeyCopiesTable(
                 place == 0 ? "not an owner" : note(holding.state()),
                 current ? why(holding.change()) : "",
                 holding.hints().stream()
-                        .map(hint -> new HintTag(hint.target().value(), ValueLabel.of(hint.cell())))
+                        .map(hint ->
+                                new HintTag(
+                                        hint.target().value(),
+                                        ValueLabel.of(hint.cell()),
+                                        key.isReplaced(hint.cell())))
                         .toList());
     }
 

@@ -46,8 +46,12 @@ final class LivePageTexts {
      */
     static Map<String, String> of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
         LivePageTexts live = new LivePageTexts(snapshot);
-        long page = snapshot.ring().fingerprint() + snapshot.shown().hashCode();
+        long page =
+                snapshot.ring().fingerprint()
+                        + snapshot.shown().hashCode()
+                        + snapshot.mode().hashCode();
         live.values.put("page", Long.toHexString(page));
+        live.values.put("mode", snapshot.mode());
         live.health();
         snapshot.nodes()
                 .forEach(node -> live.node(node, actionsInProgress.getOrDefault(node.id(), "")));
@@ -96,10 +100,18 @@ final class LivePageTexts {
         NodeReport report = node.report();
         long reportedAt = node.answering() ? snapshot.atMillis() : node.lastReport().atMillis();
         Map<String, String> figures = figures(report, reportedAt);
+        if (report.store().snapshot().atMillis() == 0 && hasLoadedSnapshot(node)) {
+            figures.put("snapshot", "before its start");
+        }
         figures.forEach(
                 (name, text) -> values.put(id + name, reportedAt > 0 ? text : DisplayFormat.NONE));
         long hints = report.hints().count();
         values.put(id + "hint-count", hints == 0 ? "" : DisplayFormat.number(hints));
+    }
+
+    private boolean hasLoadedSnapshot(NodeSnapshot node) {
+        LocalCopiesReport copies = snapshot.copies().of(node.view().id()).report();
+        return copies != null && copies.start().snapshotKeys() != null;
     }
 
     /** Returns the figures of a node, from its last report. */
@@ -120,15 +132,15 @@ final class LivePageTexts {
         return figures;
     }
 
-    /** Returns the short line below a node's name: its progress, or else the age of its state. */
+    /** Returns the short line below a node's name: its progress, or else the age of its fault. */
     private String detail(NodeSnapshot node) {
         String remark = remark(node);
-        return !remark.isEmpty() && remark.equals(transferProgress(node))
+        return node.healthy() || (!remark.isEmpty() && remark.equals(transferProgress(node)))
                 ? remark
                 : joined(ageOfCondition(node), remark);
     }
 
-    /** Returns the state of a node with all that is known about it, for the row "State". */
+    /** Returns the state of a node with all that is known about it. */
     private String state(NodeSnapshot node) {
         return joined(
                 node.condition().word() + " " + ageOfCondition(node), remark(node), received(node));

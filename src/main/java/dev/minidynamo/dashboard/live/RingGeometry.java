@@ -25,6 +25,9 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
     private static final double CENTRE = 400;
     private static final double RADIUS = 186;
 
+    /** The outer end of a key's mark. */
+    private static final double MARK_RADIUS = 358;
+
     /** In degrees; just enough to tell neighbouring arcs of one colour apart. */
     private static final double GAP = 0.14;
 
@@ -103,12 +106,17 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
         return Math.min(1, 5.6 / nodes.size());
     }
 
-    /** Returns the position of the label of a key at this angle, for {@code transform} in SVG. */
-    public String labelAt(double degrees) {
+    /** The middle of a key's label, and the path of the line from there to the key's mark. */
+    public record KeyLabel(long x, long y, String line) {}
+
+    /** Places the label of a key above or below the ring, where it covers nothing. */
+    public KeyLabel labelAt(double degrees) {
         double angle = Math.toRadians(degrees);
-        double x = Math.clamp(CENTRE + 376 * Math.sin(angle), 75, 725);
-        return String.format(
-                Locale.ROOT, "translate(%.0f %.0f)", x, CENTRE - 376 * Math.cos(angle));
+        long markX = Math.round(CENTRE + MARK_RADIUS * Math.sin(angle));
+        long markY = Math.round(CENTRE - MARK_RADIUS * Math.cos(angle));
+        long x = Math.clamp(markX, 75, 725);
+        long y = markY < CENTRE ? 12 : 788;
+        return new KeyLabel(x, y, "M" + markX + " " + markY + "L" + x + " " + y);
     }
 
     /** Returns the slot that determines the colour of a node. */

@@ -43,8 +43,6 @@ import java.util.stream.Stream;
 @Service
 public final class TrafficGenerator {
 
-    static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
-
     /** Slow enough to follow each write with the eye. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -164,6 +162,10 @@ public final class TrafficGenerator {
                 String.valueOf(!on),
                 "traffic.text",
                 last == null ? "" : last.counts(),
+                "traffic.succeeded",
+                last == null ? "0" : DisplayFormat.number(last.succeeded.get()),
+                "traffic.failed",
+                last == null ? "0" : DisplayFormat.number(last.failed.get()),
                 "traffic.failure",
                 last == null ? "" : last.failure);
     }
@@ -217,7 +219,12 @@ public final class TrafficGenerator {
                 }
                 String word = nextWord(key, subject, turn / SUBJECTS.size());
                 String expiring = path + "&ttl=" + TTL.toSeconds();
-                send(index, "PUT", expiring, Body.of(CONTENT_TYPE, word), context(read));
+                send(
+                        index,
+                        "PUT",
+                        expiring,
+                        Body.of(TrafficKeys.CONTENT_TYPE, word),
+                        context(read));
                 succeeded.incrementAndGet();
             } catch (IOException e) {
                 failure = "Last failure: " + e.getMessage();

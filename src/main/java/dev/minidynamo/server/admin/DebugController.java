@@ -3,6 +3,7 @@ package dev.minidynamo.server.admin;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
+import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
@@ -32,6 +33,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** {@code /debug}: the internal state of one node. */
@@ -47,11 +49,14 @@ final class DebugController {
     private final EventLoopCaller loopCaller;
     private final Node node;
     private final LinkFaults linkFaults;
+    private final ApiOptions options;
 
-    DebugController(EventLoopCaller loopCaller, Node node, LinkFaults linkFaults) {
+    DebugController(
+            EventLoopCaller loopCaller, Node node, LinkFaults linkFaults, ApiOptions options) {
         this.loopCaller = loopCaller;
         this.node = node;
         this.linkFaults = linkFaults;
+        this.options = options;
     }
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
@@ -81,7 +86,8 @@ final class DebugController {
                         status.events(),
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(
-                                loopCaller.call(() -> node.antiEntropy().partitionsToCompare()))));
+                                loopCaller.call(() -> node.antiEntropy().partitionsToCompare())),
+                        options.defaultMode().name().toLowerCase(Locale.ROOT)));
     }
 
     @GetMapping("/hints")

@@ -60,6 +60,16 @@ class BigScreenTest {
     }
 
     @Test
+    void aHintWithAnEarlierWriteIsNotSaidToKeepTheMissedOne() {
+        copies.copy("lunch", "soup", 9_000, "n2")
+                .copy("lunch", "cake", 3_000, "n1", "n3")
+                .hint("lunch", "rice", 5_000, "n1", "n2")
+                .hint("lunch", "cake", 3_000, "n3", "n2");
+        assertThat(screen(healthy(3)).keyHeadline())
+                .isEqualTo("n2 has missed a write of lunch. n3 keeps it as a hint.");
+    }
+
+    @Test
     void hintsWithOneValueShareATag() {
         copies.hint("lunch", "fish", 5_000, "n1", "n2")
                 .hint("lunch", "fish", 5_000, "n1", "n3")

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.bigscreen;
 
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
@@ -9,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleForms;
 import dev.minidynamo.dashboard.console.ConsoleResult;
@@ -33,6 +36,7 @@ class ConsoleHistoryTest {
     private final ConsoleHistory history = new ConsoleHistory();
     private final Map<String, Object> response = new HashMap<>();
     private ClusterSnapshot cluster = healthy(4);
+    private long writtenAgo = WRITTEN_AGO;
 
     /**
      * @param request the mode, the operation and the node
@@ -53,7 +57,9 @@ class ConsoleHistoryTest {
                         "why",
                         "the newest version is a delete",
                         "writtenAtMillis",
-                        NOW - WRITTEN_AGO,
+                        NOW - writtenAgo,
+                        "fallbacks",
+                        List.of("n3"),
                         "replicas",
                         Stream.of(replicas.split(" ")).map(this::replica).toList(),
                         "hinted",
@@ -72,7 +78,9 @@ class ConsoleHistoryTest {
                                 "node",
                                 words[2],
                                 "key",
-                                "lunch")),
+                                "lunch",
+                                "value",
+                                "rice")),
                 new ConsoleResult(
                         true, false, "As in the console.", told, null, Map.of(), "", List.of()),
                 cluster);
@@ -87,7 +95,7 @@ class ConsoleHistoryTest {
     }
 
     private ConsoleForm form(Map<String, String> fields) {
-        return ConsoleForms.of(fields, cluster.config());
+        return ConsoleForms.of(fields, cluster);
     }
 
     @ParameterizedTest
@@ -96,11 +104,15 @@ class ConsoleHistoryTest {
             textBlock =
 """
 sloppy put n1    | written       | n1:ack n2:pending n4:ack              | stored: The copies on n1 and n4 were enough.
-sloppy put n1    | written       | n1:ack n2:down n4:ack n3:pending:n2   | stored: It went to n1 and n4, and to n3 as a hint for n2.
+sloppy put n1    | written       | n1:ack n2:down n4:ack n3:pending:n2   | stored: The copies on n1 and n4 were enough.
+sloppy put n4    | written       | n1:pending n2:down n4:ack n3:ack:n2   | stored: It went to n4, and to n3 as a hint for n2.
+sloppy put n1    | written       | n1:ack n2:superseded n4:pending       | stored: n2 already had a later write.
+sloppy get n1    | found         | n1:newest n2:newest n4:pending        | found: n1 and n2 answered.
+sloppy get n1    | unavailable   | n1:missing n2:down n4:down n3:missing:n2 | refused: It needed 2 answers, but of the owners only n1 answered.
 sloppy put n3    | written       | n1:hinted n2:hinted n4:ack n3:ack:n2  | stored: It went to n4, and to n3 as a hint for n1 and n2.
 strict delete n1 | written       | n1:ack n2:ack n4:hinted               | deleted: It went to n1 and n2, with a hint for n4.
 strict put n4    | rejected      | n1:down n2:down n4:unasked            | refused: It needed 2 of the 3 owners, but n4 could not reach n1 and n2.
-strict put n4    | rejected      | n1:down n2:refused n4:newest          | refused: As in the console.
+strict put n4    | rejected      | n1:down n2:refused n4:newest          | refused: The newest version is a delete.
 sloppy put n1    | indeterminate | n1:ack n2:failed n4:failed            | uncertain: As in the console.
 sloppy get n3    | found         | n1:newest n2:pending n4:newest        | found: n3 is not an owner, so it got the answers of n1 and n4.
 sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not found: n1 and n2 answered, and the newest version is a delete.
@@ -129,16 +141,58 @@ sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not f
         assertThat(answer.outcome().word() + ": " + answer.why()).isEqualTo(shown);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    sloppy | Only n1 and n2 answered, and n3 had “cake”.
+                    strict | n1 and n2 lacked “cake”. A strict read can miss a sloppy write.
+                    """)
+    void aReadThatHasMissedAHintIsOldAndSaysWhy(String mode, String why) {
+        cluster = new SampleCopies().hint("lunch", "cake", 4_000, "n3", "n1").in(cluster);
+        ConsoleAnswer answer = answer(mode + " get n1", "found", "n1:newest n2:newest n4:pending");
+        assertThat(answer.outcome()).isEqualTo(ConsoleAnswer.Outcome.OLD);
+        assertThat(answer.why()).isEqualTo(why);
+    }
+
+    @Test
+    void aValueIsCalledLostOnlyAfterALaterWrite() {
+        answer("sloppy put n1", "written", "n1:ack n2:ack");
+        assertThat(answer("sloppy get n1", "found", "n1:newest n2:newest").why())
+                .isEqualTo("n1 and n2 answered.");
+        writtenAgo = 1_000;
+        assertThat(answer("sloppy get n1", "found", "n1:newest n2:newest").why())
+                .isEqualTo("The last write wins, so “rice” is lost.");
+    }
+
+    @Test
+    void aRefusalAlsoNamesADeadNodeThatCouldHaveStoodIn() {
+        cluster = SampleSnapshots.snapshot(UP, DOWN, DOWN, DOWN);
+        assertThat(answer("sloppy put n1", "rejected", "n1:unasked n2:down n4:down").why())
+                .isEqualTo("It needed 2 nodes, but n1 could not reach n2, n3 and n4.");
+    }
+
+    @Test
+    void theContextOfAReadLastsUntilAWriteIsStored() {
+        response.put("context", "seen");
+        answer("sloppy get n1", "found", "n1:newest n2:newest");
+        response.remove("context");
+        answer("sloppy delete n1", "rejected", "n1:unasked n2:down n4:down");
+        assertThat(history.contextOfLastRead(LUNCH)).isEqualTo("seen");
+        answer("sloppy put n1", "written", "n1:ack n2:ack");
+        assertThat(history.contextOfLastRead(LUNCH)).isEmpty();
+    }
+
     @Test
     void siblingsAreOfferedForAMergeUnlessTheyAreTooLong() {
         response.put("context", "seen");
         response.put("siblings", List.of(Map.of("value", "milk"), Map.of("value", "bread")));
-        assertThat(answer("sloppy get n1", "found", "n1:newest").merge())
-                .isEqualTo(new ConsoleAnswer.Merge("milk, bread", "seen"));
+        assertThat(answer("sloppy get n1", "found", "n1:newest").merged()).isEqualTo("milk, bread");
 
         String much = "x".repeat(ConsoleAnswer.MAX_MERGED_LENGTH);
         response.put("siblings", List.of(Map.of("value", "milk"), Map.of("value", much)));
-        assertThat(answer("sloppy get n1", "found", "n1:newest").merge()).isNull();
+        assertThat(answer("sloppy get n1", "found", "n1:newest").merged()).isNull();
     }
 
     @Test

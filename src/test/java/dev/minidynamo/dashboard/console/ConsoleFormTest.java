@@ -1,8 +1,13 @@
 package dev.minidynamo.dashboard.console;
 
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
@@ -60,6 +65,69 @@ class ConsoleFormTest {
         Map<String, String> other = new HashMap<>(put);
         other.put("key", "cart/bob");
         assertThat(ConsoleForms.of(other, CONFIG).context()).isEmpty();
+    }
+
+    private static ConsoleForm edit(String value, String field, String kept) {
+        return ConsoleForms.of(
+                Map.of(
+                        "operation",
+                        "put",
+                        "key",
+                        "k",
+                        "contextOf",
+                        "k",
+                        "value",
+                        value,
+                        field,
+                        kept),
+                CONFIG);
+    }
+
+    @Test
+    void aPutKeepsTheTypeAndCharsetOfTheReadAndRefusesWhatDoesNotFitThem() {
+        String latin = "text/plain; charset=ISO-8859-1";
+        assertThat(edit("é", "keptType", latin).body().bytes()).containsExactly(0xe9);
+        assertThat(edit("é", "keptType", latin).curl("http://127.0.0.1:9001", false))
+                .startsWith("printf %s 'e9' | xxd -r -p | curl -X PUT -H 'Content-Type: " + latin);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> edit("€", "keptType", latin).body())
+                .withMessage("The value has characters that the charset ISO-8859-1 lacks.");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> edit("soup", "keptType", "application/ld+json").body())
+                .withMessageStartingWith("The value is not valid JSON");
+    }
+
+    @Test
+    void aPutKeepsTheTimeOfExpiryUnlessItHasPassed() {
+        assertThat(new KeptMetadata("", 61_000).ttlParameter(1_000)).isEqualTo("&ttl=60");
+        assertThat(new KeptMetadata("", 1_001).ttlParameter(1_000)).isEqualTo("&ttl=1");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> edit("v", "keptExpiry", "1").path())
+                .withMessageStartingWith("The time of expiry has passed");
+    }
+
+    @Test
+    void whatWasReadOfOneKeyIsNotKeptForAnother() {
+        Map<String, String> put =
+                Map.of("key", "b", "contextOf", "a", "keptType", "text/csv", "keptExpiry", "7");
+        assertThat(ConsoleForms.of(put, CONFIG).kept()).isEqualTo(KeptMetadata.NONE);
+    }
+
+    @Test
+    void anEmptyValueIsRefusedOnlyIfTheFormAsksForIt() {
+        assertThat(put("", "text").body().bytes()).isEmpty();
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> edit("", "valueRequired", "true").body())
+                .withMessageStartingWith("The field Value is empty");
+    }
+
+    @Test
+    void aConsoleBeginsWithTheModeOfTheClusterAndANodeThatRuns() {
+        ClusterSnapshot cluster = SampleSnapshots.snapshot(DOWN, UP, UP);
+        assertThat(ConsoleForms.of(Map.of(), cluster).node()).isEqualTo("n2");
+        assertThat(ConsoleForms.of(Map.of(), cluster).mode()).isEqualTo("sloppy");
+        ClusterSnapshot strict = SampleSnapshots.told(cluster, "n3", Map.of("mode", "strict"));
+        assertThat(ConsoleForms.of(Map.of(), strict).mode()).isEqualTo("strict");
     }
 
     @Test
@@ -130,7 +198,7 @@ class ConsoleFormTest {
     @Test
     void anEmptyValueIsNotValidJson() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ConsoleValueFormat.JSON.parse(" "))
+                .isThrownBy(() -> ConsoleValueFormat.JSON.parse(" ", "application/json"))
                 .withMessage("The value is not valid JSON: it is empty.");
     }
 }

@@ -1,9 +1,12 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.ring.Ring;
 
 import tools.jackson.databind.json.JsonMapper;
 
+import java.util.List;
 import java.util.Map;
 
 /** Creates requests of the console from some of their fields. */
@@ -12,6 +15,10 @@ public final class ConsoleForms {
     private ConsoleForms() {}
 
     public static ConsoleForm of(Map<String, String> fields, ClusterConfig config) {
-        return JsonMapper.shared().convertValue(fields, ConsoleFields.class).request(config);
+        return of(fields, new ClusterSnapshot(0, new Ring(config), List.of(), List.of()));
+    }
+
+    public static ConsoleForm of(Map<String, String> fields, ClusterSnapshot cluster) {
+        return JsonMapper.shared().convertValue(fields, ConsoleFields.class).request(cluster);
     }
 }

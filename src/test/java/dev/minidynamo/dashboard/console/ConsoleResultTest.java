@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** What is told of a request: its outcome, what each replica said, and its way step by step. */
 class ConsoleResultTest {
@@ -237,6 +239,31 @@ class ConsoleResultTest {
         assertThat(result.trace())
                 .extracting(ConsoleRequestTrace.Step::text)
                 .contains("n2 is unreachable from n1, so it was not asked.");
+    }
+
+    private static String merged(String... siblings) {
+        List<Map<String, String>> values =
+                Stream.of(siblings).map(value -> Map.of("value", value)).toList();
+        return result("get", Map.of("outcome", "found", "siblings", values))
+                .merged(ConsoleValueFormat.TEXT);
+    }
+
+    @Test
+    void aMergeNamesEachItemOfAListOnceAndLeavesJsonWhole() {
+        assertThat(merged("milk, bread", "milk", "eggs")).isEqualTo("milk, bread, eggs");
+        assertThat(merged("egg, egg", "tea")).isEqualTo("egg, egg, tea");
+        assertThat(merged("[1, 2]", "[3, 2]")).isEqualTo("[1, 2], [3, 2]");
+    }
+
+    @Test
+    void theTypeOfTheTrafficAndOfBytesIsNotKeptForAText() {
+        ConsoleForm get = ConsoleForms.of(Map.of("key", "k"), CONFIG);
+        Map.of("text/csv", "text/csv", TrafficKeys.CONTENT_TYPE, "", "text/plain; charset=none", "")
+                .forEach((type, kept) -> {
+                    Map<String, Object> read =
+                            Map.of("outcome", "found", "contentType", type, "valueBase64", "YQ==");
+                    assertThat(result("get", read).kept(get).type()).isEqualTo(kept);
+                });
     }
 
     @Test

@@ -18,7 +18,6 @@ class RecentKeyRowSelectorTest {
 
     private final RecentKeyRowSelector selector = new RecentKeyRowSelector();
     private final Map<Key, Long> changed = new HashMap<>();
-    private final Set<Key> unsettled = new HashSet<>();
     private final Set<Key> chosen = new HashSet<>();
     private long now = 1_000_000;
 
@@ -37,7 +36,7 @@ class RecentKeyRowSelectorTest {
 
     private void pass(long millis) {
         now += millis;
-        selector.update(new RecentKeyRowSelector.Observation(now, changed, unsettled, chosen));
+        selector.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
     }
 
     private String rows() {
@@ -61,17 +60,6 @@ class RecentKeyRowSelectorTest {
     }
 
     @Test
-    void aKeyWhoseCopiesDifferStaysUntilALittleAfterTheyAgree() {
-        unsettled.add(Key.utf8("a"));
-        write("X");
-        unsettled.clear();
-        write("Y");
-        assertThat(rows()).isEqualTo("aXYdefgh");
-        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
-        assertThat(rows()).doesNotContain("a");
-    }
-
-    @Test
     void aChosenKeyIsReplacedLast() {
         chosen.add(Key.utf8("a"));
         write("XY");
@@ -79,13 +67,10 @@ class RecentKeyRowSelectorTest {
     }
 
     @Test
-    void theTableGrowsToItsLimitWhileAllCopiesDifferAndShrinksAfterwards() {
-        "abcdefghUVWXYZ".chars().forEach(key -> unsettled.add(Key.utf8(Character.toString(key))));
-        write("UVWXYZ");
-        assertThat(rows()).isEqualTo("abcdefghUVWX");
-        unsettled.clear();
+    void afterManyWritesTheTableHasTheNewestKeys() {
+        write("ABCDEFGHIJKLMNO");
         pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
-        assertThat(rows()).isEqualTo("ZYghUVWX");
+        assertThat(rows().split("")).containsExactlyInAnyOrder("HIJKLMNO".split(""));
     }
 
     @Test

@@ -48,6 +48,34 @@ class KeyCopiesTableTest {
     }
 
     @Test
+    void aHintThatALaterWriteHasReplacedIsOld() {
+        copies.copy("tea", "mint", 300, "n1", "n3")
+                .hint("tea", "mint", 300, "n1", "n2")
+                .hint("tea", "black", MINUTE, "n3", "n2");
+        assertThat(table().shown().cells())
+                .flatExtracting(KeyCopiesTable.CopyCell::hints)
+                .extracting(KeyCopiesTable.HintTag::old)
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void theKeysWithoutARowAreCounted() {
+        copies.copy("tea", "mint", MINUTE, "n1", "n2", "n3");
+        assertThat(table().more()).isEmpty();
+        assertThat(KeyCopiesTable.of(healthy(3), null).more()).isEqualTo("1,204 more keys");
+        assertThat(KeyCopiesTable.of(healthy(4), null).more())
+                .isEqualTo("At least 1,204 more keys");
+    }
+
+    @Test
+    void keysThatDifferInBlanksHaveDifferentLabels() {
+        copies.copy("tea", "mint", MINUTE, "n1").copy("tea ", "mint", MINUTE, "n1");
+        assertThat(table().rows())
+                .extracting(KeyCopiesTable.KeyRow::label)
+                .containsExactly("tea", "tea␣");
+    }
+
+    @Test
     void theRingLeavesAQuietKeyForTheTrafficAndPrefersKeysWithHints() {
         copies.copy("hello", "world", MINUTE, "n1", "n2", "n3");
         assertThat(table().shown().label()).isEqualTo("hello");

@@ -15,6 +15,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
@@ -28,6 +29,16 @@ class LivePageTextsTest {
 
     private static Map<String, String> values(ClusterSnapshot snapshot) {
         return LivePageTexts.of(snapshot, Map.of());
+    }
+
+    @Test
+    void aSplitIsOneFaultAndANodeThatIsUpHasNoAge() {
+        ClusterSnapshot split =
+                SampleSnapshots.cut(SampleSnapshots.healthy(4), "n1-n3", "n1-n4", "n2-n3", "n2-n4");
+        assertThat(LivePageTexts.of(split, Map.of()))
+                .containsEntry("faults", "1")
+                .containsEntry("n3.side", "side 2")
+                .containsEntry("n3.detail", "");
     }
 
     @Test

@@ -50,6 +50,17 @@ class RatesTest {
     }
 
     @Test
+    void theChartsMarkTheStartAndTheEndOfASplit() {
+        ChartSeries series = new ChartSeries();
+        ClusterSnapshot whole = SampleSnapshots.healthy(3);
+        ClusterSnapshot split = SampleSnapshots.cut(whole, "n1-n2", "n1-n3");
+        List.of(whole, split, split, whole).forEach(series::add);
+        assertThat(series.marks())
+                .extracting(ChartSeries.Mark::what)
+                .containsExactly("split", "up");
+    }
+
+    @Test
     void theRateUsesTheClockOfTheNode() {
         assertThat(sample(NodeCondition.UP, 10_000, 500).ops()).isZero();
         assertThat(sample(NodeCondition.UP, 10_500, 600).ops()).isEqualTo(200);

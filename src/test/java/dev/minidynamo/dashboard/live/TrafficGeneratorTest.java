@@ -7,6 +7,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.FakeNode;
 import dev.minidynamo.dashboard.FakeNodes;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
@@ -97,7 +98,7 @@ class TrafficGeneratorTest {
     @Test
     void aRefusedRequestFailsAndKeysAreRemovedOnceANodeAllowsIt() {
         FakeNode n1 = nodes.all().getFirst();
-        n1.contentTypes.put("traffic/tea", TrafficGenerator.CONTENT_TYPE);
+        n1.contentTypes.put("traffic/tea", TrafficKeys.CONTENT_TYPE);
         n1.values.put("traffic/tea", new byte[] {'x'});
         nodes.all().forEach(node -> node.refuses = true);
         traffic.start();

@@ -41,6 +41,31 @@ abstract class DashboardBigScreen {
         assertThat(violations(screen.page())).isEmpty();
     }
 
+    @Test
+    void aCartIsDeletedAndANodePausedAndResumedByKeyboard() {
+        cluster.put("n1", "cart/keys", "milk");
+        BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1024, 768);
+        DashboardPage keyboard = new DashboardPage(screen.page());
+        screen.find("#console-key").fill("cart/keys");
+        screen.find("#console-form [value=delete]").press("Enter");
+        screen.shows(screen.answer("Delete"), "Press Get first.");
+
+        keyboard.press("k", "Enter");
+        screen.shows(screen.answer("Get"), "milk");
+        keyboard.press("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
+        screen.shows(screen.answer("Delete"), "deleted");
+        assertThat(cluster.get("n2", "cart/keys")).isNull();
+
+        keyboard.press("2", "s");
+        screen.shows(screen.node("n2"), "paused Resume");
+        screen.isLegible();
+        keyboard.press("s");
+        screen.shows(screen.node("n2"), "Kill Pause");
+        keyboard.press("?");
+        seen(screen.find("#keys-help")).containsText("pause or resume");
+        assertThat(violations(screen.page())).isEmpty();
+    }
+
     /** A screen of 1366 by 768 at 125 % leaves 1093 by 490 points for the page. */
     @Test
     void longValuesStayWholeOnASmallLaptopAndAreShownAsText() {

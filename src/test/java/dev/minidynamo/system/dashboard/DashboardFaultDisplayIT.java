@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.Map;
 
 /** What the page says of a cluster with faults, and that it stays where it is while it says so. */
 @Tag("thorough")
@@ -44,7 +45,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {1400, 1024, 360})
-    void noButtonMovesAndNoneTakesThePlaceOfAnother(int width) {
+    void noButtonMovesAndRestartTakesThePlaceOfKill(int width) {
         DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(width, 2400));
         List<String> before = places(page);
         seen(page.visible("#node-n2 button")).hasText(new String[] {"Kill", "Pause", "Remove"});
@@ -54,7 +55,11 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         assertThat(places(page)).isEqualTo(before);
         seen(page.visible("#node-n2 button")).hasText(new String[] {"Restart", "Remove"});
         BoundingBox restart = page.labelled("Restart n2").boundingBox();
-        assertThat(restart.x >= kill.x + kill.width || restart.y >= kill.y + kill.height).isTrue();
+        assertThat(restart.x).isEqualTo(kill.x);
+        assertThat(restart.y).isEqualTo(kill.y);
+        page.labelled("Restart n2").dispatchEvent("click", Map.of("detail", 2));
+        seen(page.find("#node-n2 [aria-disabled]")).hasCount(0);
+        assertThat(cluster.alive("n2")).as("after the second click of a double click").isFalse();
         seen(page.find("#node-n2 .asof")).containsText("as of");
         assertThat(page.find("#node-n2").evaluate(COVERS_AGE)).isEqualTo(false);
         page.labelled("Restart n2").click();

@@ -60,8 +60,7 @@ class DashboardRandomFaultsIT {
     private final Random random = new Random(SEED);
     private final RealCluster cluster = RealCluster.of(4).startWithDashboard();
     private final Chromium chromium = new Chromium();
-    private final DashboardPage page =
-            new DashboardPage(chromium.open(cluster.dashboardUrl() + "/"));
+    private DashboardPage page;
     private final List<String> history = new ArrayList<>();
 
     /** "down" or "paused", by node. */
@@ -77,6 +76,7 @@ class DashboardRandomFaultsIT {
 
     @Test
     void thePageShowsWhatTheNodesHold() {
+        page = new DashboardPage(chromium.open(cluster.dashboardUrl() + "/"));
         KEYS.forEach(key -> cluster.put("n1", key, "first"));
         for (int i = 0; i < FAULTS || !hasSeenEveryKind(); i++) {
             fault(any(cluster.ids()));
@@ -86,6 +86,23 @@ class DashboardRandomFaultsIT {
             await().atMost(Duration.ofSeconds(45)).untilAsserted(this::compare);
         }
         assertThat(chromium.scriptErrors()).isEmpty();
+    }
+
+    /** The requests begin at once after each fault, while the nodes have not noticed it yet. */
+    @Test
+    void theBigScreenSaysOnlyWhatHasHappened() {
+        BigScreenClaims claims = new BigScreenClaims(cluster, this::running, () -> split, history);
+        for (int i = 0; i < 2 * FAULTS || !hasSeenEveryKind(); i++) {
+            fault(any(cluster.ids()));
+            String key = any(List.of("lunch", "cart/ann"));
+            for (int j = 0; j < 8; j++) {
+                String operation = any(List.of("put", "put", "put", "get", "get", "get", "delete"));
+                claims.checkRequest(
+                        any(List.of("sloppy", "sloppy", "strict")), operation, key, any(running()));
+            }
+            await().atMost(Duration.ofSeconds(45)).untilAsserted(() -> claims.checkHeadline(key));
+        }
+        assertThat(claims.kindsChecked()).as("%s", history).isGreaterThanOrEqualTo(10);
     }
 
     private boolean hasSeenEveryKind() {
@@ -123,14 +140,17 @@ class DashboardRandomFaultsIT {
         }
     }
 
-    /** Restarts a node, which must replay what the page has said that it would. */
+    /** Restarts a node, which must replay what an open page has said that it would. */
     private void restart(String node) {
-        String promised = readPage().at("/disks/" + node).asString();
+        String promised = page == null ? null : readPage().at("/disks/" + node).asString();
         control("nodes/" + node + "/restart");
         away.remove(node);
         await().atMost(Duration.ofSeconds(60))
                 .ignoreExceptions()
                 .until(() -> ask(node, "/debug/persist").has("start"));
+        if (promised == null) {
+            return;
+        }
         long records = ask(node, "/debug/persist").at("/start/recovery/records").asLong();
         assertThat(promised)
                 .as("%s", history)

@@ -52,7 +52,7 @@ abstract class DashboardTable {
         Locator copy = page.cell("lunch", "n2");
         Locator disk = page.find(".disks [data-node=n2]");
         onFirstScreen(copy, "soup");
-        page.labelled("Snapshot now on n2").click();
+        post("/control/nodes/n2/snapshot");
         seen(disk).containsText("0 records since the snapshot.");
         cluster.send("PUT", cluster.url("n1") + "/kv/supper?w=3", "toast");
 
@@ -61,7 +61,7 @@ abstract class DashboardTable {
         page.succeed("put", "lunch", "fish");
 
         onFirstScreen(copy, "soup old");
-        onFirstScreen(page.cell("lunch", "n1"), "fish hint for n2: fish");
+        onFirstScreen(page.cell("lunch", "n1"), "fish hint for n2");
         onFirstScreen(page.find(".hints [data-node=n2]"), "1 waits for it on n1");
         onFirstScreen(
                 disk,
@@ -74,7 +74,7 @@ abstract class DashboardTable {
         page.find(".hints [data-node=n1] button").click();
         seen(page.find("#hint-list tbody tr")).containsText("lunch fish");
         assertThat(violations(page.page())).isEmpty();
-        page.find("#hint-list").getByText("Close").click();
+        page.press("Escape");
         seen(page.find("#hint-list")).hasCount(0);
         page.page().evaluate("scrollTo(0, 0)");
 
@@ -85,6 +85,73 @@ abstract class DashboardTable {
         onFirstScreen(page.find(".hints [data-node=n2]"), "received 1 since its start");
         seen(page.cell("lunch", "n1")).hasText("fish");
         assertThat(debug("n2", "persist").at("/start/recovery/records").asInt()).isOne();
+    }
+
+    @Test
+    void withADeadNodeTheNewestKeysAndTheHintsAndDisksStayInView() {
+        DashboardPage page = open("", true);
+        seen(page.find("#stream")).hasAttribute("data-state", "live");
+        page.labelled("Kill n1").click();
+        seen(page.find("#console-node")).hasValue("n2");
+        cluster.awaitDown("n2", "n1");
+        for (int i = 1; i <= 15; i++) {
+            cluster.put(
+                    "n2", "order/" + i, "{\"id\": %d, \"state\": \"paid and sent\"}".formatted(i));
+        }
+
+        onFirstScreen(page.cell("order/15", "n2"), "hint for n1");
+        seen(page.find("#copies [data-key^='order/']")).hasCount(8);
+        long keys = debug("n2", "status").at("/store/liveKeys").asLong();
+        onFirstScreen(page.find("#copies .others"), keys - 8 + " more keys");
+        page.page().setViewportSize(1024, 768);
+        onFirstScreen(page.find(".disks [data-node=n1]"), "still on its disk");
+        page.page().setViewportSize(360, 740);
+        onFirstScreen(page.card("n3"), "up");
+
+        page.find(".hints [data-node=n2] button").click();
+        seen(page.find("#hint-list tbody tr").first()).containsText("order/15");
+        post("/control/heal");
+        seen(page.find("#hint-list")).containsText("There are none now.");
+    }
+
+    @Test
+    void afterAGetAPutNeitherEmptiesTheKeyNorChangesItsTypeOrExpiry() {
+        String url = cluster.url("n1") + "/kv/typed";
+        cluster.send("PUT", url + "?ttl=3600", "{\"a\":1}", "Content-Type", "application/json");
+        DashboardPage page = open("typed", true);
+        page.succeed("get", "typed", "");
+        seen(page.result().locator(".asked a")).hasAttribute("href", "keys?key=typed");
+
+        page.operate("put", "typed", "");
+        seen(page.result()).containsText("The field Value is empty");
+        assertThat(cluster.get("n2", "typed")).isEqualTo("{\"a\":1}");
+        for (String edit : List.of("{\"a\":2}", "{\"a\":3}")) {
+            page.succeed("put", "typed", edit);
+            var stored = cluster.send("GET", url, null);
+            assertThat(stored.body()).isEqualTo(edit);
+            assertThat(stored.headers().firstValue("Content-Type")).hasValue("application/json");
+            assertThat(stored.headers().firstValue("Dynamo-Expires")).isPresent();
+        }
+        assertThat(violations(page.page())).isEmpty();
+
+        page.labelled("Put keeps the expiry").uncheck();
+        page.succeed("put", "typed", "{}");
+        assertThat(cluster.send("GET", url, null).headers().firstValue("Dynamo-Expires")).isEmpty();
+    }
+
+    @Test
+    void theConsoleShowsNoAnswerOfAnotherKeyAndHidesNoChoiceThatApplies() {
+        cluster.put("n1", "other", "two");
+        DashboardPage page = open("one", true);
+        page.succeed("put", "one", "first");
+        page.find("#copies [data-lookup=other]").click();
+        seen(page.result()).isEmpty();
+
+        seen(page.find("#console-mode")).isHidden();
+        page.find("#everything").check();
+        page.find("#console-mode").selectOption("strict");
+        page.find("#everything").uncheck();
+        seen(page.find("#console-mode")).isVisible();
     }
 
     @Test
@@ -108,9 +175,12 @@ abstract class DashboardTable {
         Locator disk = page.find(".disks [data-node=n3]");
         seen(disk).not().containsText("none dead");
 
+        page.find("#everything").check();
         page.labelled("Compact the log of n3").click();
 
         seen(disk).containsText("none dead");
+        page.labelled("Snapshot now on n3").click();
+        seen(disk).containsText("0 records since the snapshot.");
         assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isZero();
     }
 

@@ -64,6 +64,7 @@ abstract class DashboardUse {
         seen(page.find(".held .copy")).hasText(new String[] {"miaow", "miaow", "miaow"});
         String first = page.find("#lookup-result tbody tr").first().getAttribute("data-node");
         seen(page.find(".held[data-node=" + first + "] .order")).hasText("1");
+        seen(page.find("#walk li").first()).hasText("1 " + first);
     }
 
     @Test
@@ -197,7 +198,7 @@ abstract class DashboardUse {
         page.labelled("Restart n2").click();
         page.isIn("n2", "up");
         seen(page.find(".hints [data-node=n1]")).hasText(Pattern.compile("keeps none|received"));
-        seen(page.find("[data-figure='n2.state']")).containsText("got 7 hints");
+        seen(page.find(".hints [data-node=n2]")).hasText("received 7 since its start");
         seen(page.find(".sentence")).containsText("no hints waiting");
         assertThat(cluster.processOf("n2").orElseThrow().pid()).isNotEqualTo(pid);
         assertThat(cluster.get("n2", "missed-6")).isEqualTo("while n2 was dead");
@@ -220,6 +221,7 @@ abstract class DashboardUse {
 
         page.find("#traffic").click();
         seen(page.find("#traffic")).hasAttribute("aria-checked", "false");
+        seen(page.find(".traffic span")).isHidden();
         String keys = cluster.url("n1") + "/kv?prefix=traffic/";
         cluster.await(
                 "the keys are gone",
@@ -253,7 +255,7 @@ abstract class DashboardUse {
         seen(page.visible(".link-list li")).containsText("cut, ends in");
         page.disturb("cut", "n2", "n3", 60);
         page.isIn("n2", "cut-off");
-        seen(page.find("#heal .badge")).hasText("2");
+        seen(page.find("#heal .badge")).hasText("1");
         page.find("#heal").click();
         page.isIn("n2", "up");
         seen(page.visible(".link-list li")).hasCount(0);

@@ -154,7 +154,8 @@ class DemoIT {
         heal();
         OWNERS_OF_LUNCH.forEach(node -> has(node, "cake"));
         screen.get("n1", "lunch");
-        screen.shows(screen.answer("Get through n1"), "cake The last write wins");
+        screen.shows(
+                screen.answer("Get through n1"), "cake The last write wins, so “rice” is lost.");
         endOfStep();
     }
 

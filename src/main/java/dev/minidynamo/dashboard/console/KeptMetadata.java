@@ -1,0 +1,43 @@
+package dev.minidynamo.dashboard.console;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.dashboard.copies.TrafficKeys;
+
+import java.util.Objects;
+
+/**
+ * What a Put in a console keeps of the value that a Get has found. The page shows each part as a
+ * checkbox.
+ *
+ * @param type the content type; empty for that of the console's format
+ * @param expiresAtMillis the time of expiry; 0 for none
+ */
+public record KeptMetadata(String type, long expiresAtMillis) {
+
+    public static final KeptMetadata NONE = new KeptMetadata("", 0);
+
+    /** Returns what the Put after a read can keep. */
+    static KeptMetadata of(ExplainResponse read, ConsoleValueFormat format) {
+        String type = Objects.requireNonNullElse(read.contentType(), "");
+        if (type.equals(TrafficKeys.CONTENT_TYPE)) {
+            return NONE; // the traffic would take the user's value for its own, and overwrite it
+        }
+        byte[] value = read.valueBase64();
+        boolean fits = value == null || !format.fallsBackToHex(value, type);
+        return new KeptMetadata(
+                fits && !type.equals(format.contentType) ? type : "",
+                Objects.requireNonNullElse(read.expiresAtMillis(), 0L));
+    }
+
+    /** Returns the parameter {@code ttl} for a write at this time, or an empty text. */
+    String ttlParameter(long nowMillis) {
+        if (expiresAtMillis == 0) {
+            return "";
+        }
+        if (expiresAtMillis <= nowMillis) {
+            throw new IllegalArgumentException(
+                    "The time of expiry has passed, so Put cannot keep it. Nothing was stored.");
+        }
+        return "&ttl=" + Math.max(1, Math.round((expiresAtMillis - nowMillis) / 1000.0));
+    }
+}
