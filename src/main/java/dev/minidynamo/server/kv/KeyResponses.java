@@ -102,8 +102,7 @@ final class KeyResponses {
                     case ReadOutcome.NotFound notFound -> notFound(key, notFound.winner());
                     case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
                             ProblemException.retryLater(
-                                            ("too few replicas answered the read: %s; %d of %d"
-                                                            + " required replicas answered")
+                                            "%s (%d answered, R=%d)"
                                                     .formatted(why, answered, needed))
                                     .withQuorum(needed, answered)
                                     .withOutcome("rejected", replicas(outcome.replicas()))

@@ -152,8 +152,8 @@ public record Membership(
                     members.stream().map(NodeId::value).collect(Collectors.joining(" and "))
                             + " cannot go: each key has "
                             + config.n()
-                            + " replicas, and so many nodes there are; add another one first, or if"
-                            + " it is dead, start it anew with an empty data folder");
+                            + " replicas, and too few nodes would be left; add another node first"
+                            + " or, if this one is dead, start it again with an empty data folder");
         }
     }
 

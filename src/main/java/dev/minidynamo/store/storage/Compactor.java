@@ -131,7 +131,7 @@ final class Compactor {
         leaf = 0;
         refusal = null;
         if (segment > lastSegment || !(allSegments || hasTooManyDeadBytes())) {
-            end("Compacted the log to " + log.recordBytes() + " bytes.");
+            end("Compacted the log to " + (log.recordBytes() + 1023) / 1024 + " KiB.");
         } else if (segment < log.end().segment()) {
             copyNextChunk();
         } else {

@@ -60,7 +60,7 @@ abstract class DashboardBigScreen {
         screen.shows(screen.node("n2"), "paused Resume");
         screen.isLegible();
         keyboard.press("s");
-        screen.shows(screen.node("n2"), "Kill Pause");
+        screen.shows(screen.node("n2"), "Pause Kill");
         keyboard.press("?");
         seen(screen.find("#keys-help")).containsText("pause or resume");
         assertThat(violations(screen.page())).isEmpty();
