@@ -28,6 +28,7 @@ public final class TimeLimitedHttpClient {
     private final HttpClient client;
 
     public TimeLimitedHttpClient(Duration connectTimeout, @Nullable SSLContext tls) {
+        HttpClientLogFilter.install();
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
@@ -48,12 +49,19 @@ final class KeyProxyAttempt extends Request.Wrapper {
         this.headers = forNode(original.headers());
     }
 
-    /** Removes the headers that are meant for the dashboard. */
+    /**
+     * Removes the headers that are meant for the dashboard. Jetty would also remove each header
+     * that {@code Connection} names, such as {@code Origin}, and the node could not check it.
+     */
     private static HttpFields forNode(HttpFields original) {
         HttpFields.Mutable headers =
                 HttpFields.build(
                         original,
-                        EnumSet.of(HttpHeader.HOST, HttpHeader.COOKIE, HttpHeader.EXPECT));
+                        EnumSet.of(
+                                HttpHeader.HOST,
+                                HttpHeader.CONNECTION,
+                                HttpHeader.COOKIE,
+                                HttpHeader.EXPECT));
         String origin = original.get(HttpHeader.ORIGIN);
         // A node would take the dashboard's own origin for that of another site.
         if (origin != null
@@ -102,7 +110,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
     }
 
     boolean mayHaveWritten() {
-        return sent && (getMethod().equals("PUT") || getMethod().equals("DELETE"));
+        return sent && !ControlAccessFilter.isSafe(original.method());
     }
 
     /** Returns the attempt that follows this one, or null if no node is left. */

@@ -5,6 +5,7 @@ import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.KeyController;
 
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Result;
@@ -35,7 +36,8 @@ import java.util.function.Supplier;
  * Passes requests for {@code /kv} on to a node, which checks their token, origin and size. The
  * response is streamed, so no thread and little memory wait for a client.
  *
- * <p>If a node does not answer, the next one is asked, unless that could repeat a write.
+ * <p>If a node does not answer, the next one is asked, unless that could repeat a request that is
+ * not safe.
  */
 final class KeyProxyHandler extends ProxyHandler {
     /** The limit for each node. As many requests again may wait for one of these connections. */
@@ -124,6 +126,7 @@ final class KeyProxyHandler extends ProxyHandler {
                         .with("title", "Read-only");
             }
             access.checkRequestForKeys(original);
+            KeyController.checkMethod(original.method()); // Jetty's client would send put as PUT
             List<NodeProcessView> candidates = nodes.get();
             if (candidates.isEmpty()) {
                 throw unavailable(null);
@@ -176,7 +179,9 @@ final class KeyProxyHandler extends ProxyHandler {
     @Override
     protected @Nullable HttpField filterServerToProxyResponseField(HttpField field) {
         boolean setByDashboard =
-                field.getHeader() == HttpHeader.DATE || SECURITY_HEADERS.contains(field.getName());
+                field.getHeader() == HttpHeader.DATE
+                        || field.getHeader() == HttpHeader.SERVER
+                        || SECURITY_HEADERS.contains(field.getName());
         return setByDashboard ? null : field;
     }
 
@@ -206,8 +211,9 @@ final class KeyProxyHandler extends ProxyHandler {
             callback.failed(new Request.Handler.AbortException(failure));
             return;
         }
+        String server = response.getHeaders().get(HttpHeader.SERVER);
         response.reset();
-        response.getHeaders().add(SECURITY_HEADERS);
+        response.getHeaders().add(SECURITY_HEADERS).put(HttpHeader.SERVER, server);
         KeyProxyAttempt attempt = (KeyProxyAttempt) request;
         KeyProxyAttempt next = attempt.atNextNode();
         if (attempt.mayHaveWritten()) {

@@ -51,7 +51,7 @@ final class AddNodeCommand extends AbstractRingCommand {
     @Option(
             names = "--dashboard",
             paramLabel = "URL",
-            defaultValue = "http://localhost:8080",
+            defaultValue = ClientOptions.DASHBOARD,
             description =
                     "The dashboard that starts the node (default: ${DEFAULT-VALUE}). Required if"
                             + " --url is given.")

@@ -17,6 +17,9 @@ class ClientOptions {
     /** The timeout of requests to which the flag {@code --timeout} does not apply. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /** The default address of the dashboard, for the commands that need one. */
+    static final String DASHBOARD = "${env:MINI_DYNAMO_DASHBOARD:-http://localhost:8080}";
+
     @Option(
             names = "--url",
             split = ",",
@@ -24,7 +27,7 @@ class ClientOptions {
             description =
                     "The node to ask. If it cannot be reached, the next one is asked (default:"
                             + " ${DEFAULT-VALUE}).",
-            defaultValue = "http://localhost:9001")
+            defaultValue = "${env:MINI_DYNAMO_URL:-http://localhost:9001}")
     List<String> urls = new ArrayList<>();
 
     @Option(

@@ -108,6 +108,10 @@ final class FailoverClient implements ClusterReader {
         boolean forDashboard() {
             return path.startsWith("/control/");
         }
+
+        boolean forNode() {
+            return path.startsWith("/admin/") || path.startsWith("/debug/");
+        }
     }
 
     /** The answer of one of the servers. */
@@ -165,8 +169,32 @@ final class FailoverClient implements ClusterReader {
                             : url + " answered " + status() + ": " + reason);
         }
 
+        /** Says why this kind of server cannot answer the request; returns null if it can. */
+        @Nullable String wrongServerFor(Call call) {
+            if (call.path().startsWith(KEY_PATH)) {
+                return isOfNode()
+                        ? null
+                        : "status " + status() + ", but this is not a Mini Dynamo node";
+            }
+            if (call.forDashboard() && status() == NOT_FOUND && !isOfDashboard()) {
+                return "this is no dashboard; the command needs its address, such as"
+                        + " localhost:8080";
+            }
+            if (call.forNode() && !ok() && isOfDashboard()) {
+                return "this is a dashboard; the command needs the address of a node, such as"
+                        + " localhost:9001";
+            }
+            return null;
+        }
+
+        /** Every version of the dashboard sends this policy for its pages, and no node does. */
+        private boolean isOfDashboard() {
+            String policy = header("Content-Security-Policy");
+            return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
+        }
+
         /** Whether the answer about a key comes from a node, and not from some other web server. */
-        boolean isOfNode() {
+        private boolean isOfNode() {
             if (header(REPLICAS) != null) {
                 return true;
             }
@@ -190,14 +218,11 @@ final class FailoverClient implements ClusterReader {
         for (String url : urls) {
             try {
                 ServerResponse answer = sendTo(url, call);
-                if (!call.path().startsWith(KEY_PATH) || answer.isOfNode()) {
+                String mismatch = answer.wrongServerFor(call);
+                if (mismatch == null) {
                     return answer;
                 }
-                reasons.add(
-                        url
-                                + " (status "
-                                + answer.status()
-                                + ", but this is not a Mini Dynamo node)");
+                reasons.add(url + " (" + mismatch + ")");
             } catch (IOException e) {
                 String message = e.getMessage();
                 reasons.add(url + " (" + (message == null ? "no connection" : message) + ")");

@@ -104,7 +104,7 @@ public final class ImportCommand extends AbstractClientCommand {
             throws IOException, InterruptedException {
         FailoverClient nodes = client.client();
         ExportRecord first = next(reader, writes);
-        siblingPrefixes = first == null ? null : siblingPrefixes(reader.line());
+        siblingPrefixes = first == null ? null : siblingPrefixes();
         for (ExportRecord key = first; key != null; key = next(reader, writes)) {
             ExportRecord line = key;
             int lineNumber = reader.line();
@@ -174,13 +174,13 @@ public final class ImportCommand extends AbstractClientCommand {
         return Outcome.STORED;
     }
 
-    private @Nullable List<String> siblingPrefixes(int line) {
+    private @Nullable List<String> siblingPrefixes() {
         FailoverClient.ServerResponse ring;
         try {
             String secret = new ClientOptions.Secret().token();
             ring = new FailoverClient(client.urls, client.timeout, secret).get("/admin/ring");
-        } catch (CommandException unreachable) {
-            throw stopped(line, unreachable);
+        } catch (CommandException noNode) {
+            return null; // a dashboard stores keys too; otherwise the first key reports the error
         }
         return ring.ok() && ring.json().path("siblings").isArray()
                 ? ring.json().path("siblings").valueStream().map(JsonNode::asString).toList()

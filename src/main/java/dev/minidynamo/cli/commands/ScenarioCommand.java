@@ -45,7 +45,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            defaultValue = "http://localhost:8080",
+            defaultValue = ClientOptions.DASHBOARD,
             description = "The address of the dashboard (default: ${DEFAULT-VALUE}).")
     private String url = "";
 

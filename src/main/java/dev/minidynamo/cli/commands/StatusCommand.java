@@ -1,9 +1,12 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +14,11 @@ import picocli.CommandLine.Command;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** {@code status}: shows the state of each node on one line. */
 @Command(
@@ -24,9 +29,13 @@ import java.util.Map;
 public final class StatusCommand extends AbstractRingCommand {
 
     private static final int UNAUTHORIZED = 401;
+    private static final String RING_OF_NODE = "/debug/ring";
     private static final String NO_ANSWER = "no answer";
 
     private boolean unauthorized;
+
+    /** The URLs that gave no answer. Each further request would wait for its timeout again. */
+    private final Set<String> silent = new HashSet<>();
 
     @Override
     int run() {
@@ -34,16 +43,25 @@ public final class StatusCommand extends AbstractRingCommand {
         Map<String, String> nodes = nodes(client);
         Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (String url : nodes.keySet()) {
-            NodeReport report = report(tryGet(client, url, "/debug/status"));
-            if (report != null) {
+            NodeReport report = parse(tryGet(client, url, "/debug/status"), NodeReport.class);
+            if (report != null && report.peers() != null) {
                 reports.put(url, report);
             }
         }
+        List<String> hidden = hiddenNodes(client, nodes, reports.keySet());
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-        nodes.forEach((url, id) ->
-                rows.add(row(id, url, state(client, id, url, reports), reports.get(url))));
+        nodes.forEach((url, id) -> {
+            String state =
+                    hidden.contains(id) ? NodeCondition.UP.word() : state(client, id, url, reports);
+            rows.add(row(id, url, state, reports.get(url)));
+        });
         json(Map.of("nodes", rows));
         printTable(rows);
+        if (!hidden.isEmpty()) {
+            printLine(
+                    "Only other nodes reach %s. For the missing figures, list every node in --url, such as --url=9001,9002,9003."
+                            .formatted(String.join(", ", hidden)));
+        }
         if (unauthorized) {
             printError(
                     "a node answered 401: the figures require the secret; set DYNAMO_SECRET or"
@@ -63,21 +81,61 @@ public final class StatusCommand extends AbstractRingCommand {
      */
     private Map<String, String> nodes(FailoverClient client) {
         Map<String, String> nodes = new LinkedHashMap<>();
+        String mismatch = null;
         for (String url : client.urls()) {
-            FailoverClient.ServerResponse ring = tryGet(client, url, "/debug/ring");
-            RingReport report = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
-            if (report != null && report.nodes() != null) {
-                for (RingReport.Node node : report.nodes()) {
+            FailoverClient.ServerResponse response = tryGet(client, url, RING_OF_NODE);
+            RingReport ring = parse(response, RingReport.class);
+            if (ring != null && ring.nodes() != null) {
+                for (RingReport.Node node : ring.nodes()) {
                     Member member = node.member();
-                    nodes.put(
-                            FailoverClient.withSchemeOf(url, member.address()),
-                            member.id().value());
+                    String listed = FailoverClient.withSchemeOf(url, member.address());
+                    nodes.put(reachableUrl(client, member.id(), listed), member.id().value());
                 }
                 return nodes;
             }
+            String reason = response == null ? null : response.wrongServerFor(get(RING_OF_NODE));
+            mismatch = reason == null ? mismatch : url + " (" + reason + ")";
+        }
+        if (mismatch != null) {
+            throw new CommandException(UNREACHABLE, "no node answered: " + mismatch + ".");
         }
         client.urls().forEach(url -> nodes.put(url, "-"));
         return nodes;
+    }
+
+    /**
+     * Returns the URL that the ring lists for a node or, if that is silent, a given URL at which
+     * the node answers. Outside of containers, nodes have other addresses than among themselves.
+     */
+    private String reachableUrl(FailoverClient client, NodeId id, String listed) {
+        if (tryGet(client, listed, "/health") == null) {
+            for (String url : client.urls()) {
+                RingReport ring = parse(tryGet(client, url, RING_OF_NODE), RingReport.class);
+                if (ring != null && id.equals(ring.self())) {
+                    return url;
+                }
+            }
+        }
+        return listed;
+    }
+
+    /** Returns the nodes that do not answer this command, but answer another node. */
+    private List<String> hiddenNodes(
+            FailoverClient client, Map<String, String> nodes, Set<String> answering) {
+        List<String> silentIds =
+                nodes.keySet().stream().filter(silent::contains).map(nodes::get).toList();
+        if (silentIds.isEmpty() || answering.isEmpty()) {
+            return List.of();
+        }
+        MembersReport ring =
+                parse(tryGet(client, answering.iterator().next(), RING), MembersReport.class);
+        return ring == null
+                ? List.of()
+                : ring.nodes().stream()
+                        .filter(MembersReport.Node::answers)
+                        .map(node -> node.id().value())
+                        .filter(silentIds::contains)
+                        .toList();
     }
 
     private static Map<String, @Nullable Object> row(
@@ -111,20 +169,26 @@ public final class StatusCommand extends AbstractRingCommand {
         return response.ok() ? NodeCondition.UP.word() : "status " + response.status();
     }
 
-    private static @Nullable NodeReport report(FailoverClient.@Nullable ServerResponse response) {
-        NodeReport report =
-                response == null || !response.ok() ? null : response.as(NodeReport.class);
-        return report == null || report.peers() == null ? null : report;
+    private static <T> @Nullable T parse(
+            FailoverClient.@Nullable ServerResponse response, Class<T> type) {
+        return response == null || !response.ok() ? null : response.as(type);
+    }
+
+    private static FailoverClient.Call get(String path) {
+        return FailoverClient.Call.of("GET", path);
     }
 
     private FailoverClient.@Nullable ServerResponse tryGet(
             FailoverClient client, String url, String path) {
+        if (silent.contains(url)) {
+            return null;
+        }
         try {
-            FailoverClient.ServerResponse response =
-                    client.sendTo(url, FailoverClient.Call.of("GET", path));
+            FailoverClient.ServerResponse response = client.sendTo(url, get(path));
             unauthorized |= response.status() == UNAUTHORIZED;
             return response;
         } catch (IOException e) {
+            silent.add(url);
             return null;
         }
     }

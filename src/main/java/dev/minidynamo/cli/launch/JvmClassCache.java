@@ -108,9 +108,9 @@ record JvmClassCache(Path jar) {
     }
 
     /**
-     * Creates the cache, unless there is one that Java accepts. Java rejects it, for example, if a
-     * copy of the home folder has changed the dates of the jars. Takes about as long as five starts
-     * of a node.
+     * Creates the cache, unless there is one that Java accepts. Java does not always notice that
+     * the jars have changed (JDK-8377932), which does no harm: other jars get another folder. Takes
+     * about as long as five starts of a node.
      */
     void create() throws IOException {
         if (Files.exists(file()) && isAccepted(Map.of())) {

@@ -5,6 +5,7 @@ import dev.minidynamo.server.NodeAssemblyCustomizer;
 import dev.minidynamo.server.NodeConfiguration;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
@@ -53,7 +54,7 @@ import java.util.List;
             @Filter(SpringBootConfiguration.class)
         })
 @EnableScheduling
-@Import({NodeNotes.class, ReplayNotesController.class})
+@Import({EagerBeans.class, NodeNotes.class, ReplayNotesController.class})
 public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);

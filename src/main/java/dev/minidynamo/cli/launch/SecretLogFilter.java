@@ -14,9 +14,7 @@ import dev.minidynamo.server.config.Settings;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Keeps the secrets and the API token out of the log, whatever its levels are. Only the debug and
@@ -40,11 +38,7 @@ final class SecretLogFilter extends Filter<ILoggingEvent> {
 
     /** Adds the filter to all appenders, unless there is nothing to hide. */
     static void install(Settings settings) {
-        List<String> secrets =
-                Stream.of(settings.secret(), settings.otherSecret(), settings.apiToken())
-                        .filter(Objects::nonNull)
-                        .map(String::strip)
-                        .toList();
+        List<String> secrets = settings.confidential();
         if (!secrets.isEmpty() && LoggerFactory.getILoggerFactory() instanceof LoggerContext logs) {
             SecretLogFilter filter = new SecretLogFilter(secrets);
             filter.start();

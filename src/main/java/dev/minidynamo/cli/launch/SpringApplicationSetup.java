@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.SecretSanitizer;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.config.UnknownSettingsCheck;
@@ -54,6 +55,7 @@ interface SpringApplicationSetup {
         // Removes a label that Spring Boot adds to metrics: a class name, which may change.
         context.registerBean(
                 MeterFilter.class, () -> MeterFilter.ignoreTags("main.application.class"));
+        context.registerBean(SecretSanitizer.class, () -> new SecretSanitizer(settings));
         prepare(settings, context);
     }
 }

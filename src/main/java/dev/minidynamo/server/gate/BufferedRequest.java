@@ -22,7 +22,7 @@ final class BufferedRequest extends Request.Wrapper {
             Pattern.compile("(?i); *charset=(?!\"?utf-8)[^;,]*");
 
     private final HttpBodyMemoryBudget.Reservation reservation;
-    private final HttpFields headers;
+    private HttpFields headers;
     private Content.Chunk unread;
     private boolean hidesFailures;
 
@@ -32,14 +32,15 @@ final class BufferedRequest extends Request.Wrapper {
         this.unread = Content.Chunk.from(ByteBuffer.wrap(body), true);
         Request sent = Request.unWrap(request);
         HttpURI uri = sent.getHttpURI();
-        RawRequest raw =
+        setRaw(
                 new RawRequest(
-                        sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body);
+                        sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body));
+    }
+
+    private void setRaw(RawRequest raw) {
         setAttribute(RawRequest.ATTRIBUTE, raw);
-        this.headers =
-                KeyRequest.matches(raw)
-                        ? forKeys(request.getHeaders())
-                        : forServlets(request.getHeaders());
+        HttpFields sent = getWrapped().getHeaders();
+        headers = KeyRequest.matches(raw) ? forKeys(sent) : forServlets(sent);
     }
 
     /**
@@ -119,9 +120,7 @@ final class BufferedRequest extends Request.Wrapper {
     void removeContextPath(String prefix) {
         RawRequest raw = (RawRequest) getAttribute(RawRequest.ATTRIBUTE);
         String path = raw.path().substring(prefix.length());
-        setAttribute(
-                RawRequest.ATTRIBUTE,
-                new RawRequest(raw.method(), path, raw.query(), raw.headers(), raw.body()));
+        setRaw(new RawRequest(raw.method(), path, raw.query(), raw.headers(), raw.body()));
     }
 
     /** Frees the body, which a client that reads its response slowly would keep in memory. */

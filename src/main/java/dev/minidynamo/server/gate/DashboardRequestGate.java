@@ -29,6 +29,7 @@ public final class DashboardRequestGate extends RequestGate {
     /** Bodies may use a sixteenth of the heap; a form takes several times its size when parsed. */
     private static final int BODY_HEAP_DIVISOR = 16;
 
+    private final ServletContextHandler servlets;
     private final String contextPath;
     private final BodyLimits formLimits;
     private final BodyLimits valueLimits;
@@ -43,6 +44,7 @@ public final class DashboardRequestGate extends RequestGate {
         HttpBodyMemoryBudget budget =
                 new HttpBodyMemoryBudget(memory, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
         int timeoutMillis = ApiOptions.Timeouts.DEFAULT.bodyMillis();
+        this.servlets = servlets;
         this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
         this.formLimits = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
         // The node applies its own limit, which may be lower.
@@ -56,7 +58,26 @@ public final class DashboardRequestGate extends RequestGate {
         if (keyProxy != null) {
             keyProxy.setServer(server);
             addManaged(keyProxy);
+            insertBesideServlets(keyProxy);
         }
+    }
+
+    /** Puts the proxy behind the handlers that Spring Boot adds, such as that for compression. */
+    private void insertBesideServlets(Handler proxy) {
+        Handler.Singleton parent = this;
+        while (!servlets.equals(parent.getHandler())) {
+            parent = (Handler.Singleton) parent.getHandler();
+        }
+        parent.insertHandler(
+                new Handler.Wrapper() {
+                    @Override
+                    public boolean handle(Request request, Response response, Callback callback)
+                            throws Exception {
+                        return isForKeys(request.getHttpURI().getPath())
+                                ? proxy.handle(request, response, callback)
+                                : super.handle(request, response, callback);
+                    }
+                });
     }
 
     @Override
@@ -116,11 +137,9 @@ public final class DashboardRequestGate extends RequestGate {
 
     private void dispatch(BufferedRequest request, Response response, Callback callback) {
         Callback served = Callback.from(request::release, callback);
-        Handler proxy = isForKeys(request.getHttpURI().getPath()) ? keyProxy : null;
-        if (proxy != null) {
+        if (keyProxy != null && isForKeys(request.getHttpURI().getPath())) {
             request.removeContextPath(contextPath);
         }
-        Handler handler = proxy == null ? getHandler() : proxy;
-        request.getContext().execute(() -> serve(handler, request, response, served));
+        request.getContext().execute(() -> serve(getHandler(), request, response, served));
     }
 }

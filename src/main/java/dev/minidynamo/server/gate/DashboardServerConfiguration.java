@@ -1,5 +1,6 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.http.ConnectionLimiter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
@@ -24,7 +25,7 @@ import java.util.List;
  * Configures the web server of a dashboard or agent. It puts a {@link DashboardRequestGate} before
  * the servlets, and closes idle connections when there are too many.
  */
-@Import(BadFormFilter.class)
+@Import({BadFormFilter.class, EagerBeans.class})
 public final class DashboardServerConfiguration
         implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
 

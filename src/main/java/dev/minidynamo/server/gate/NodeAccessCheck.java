@@ -131,12 +131,8 @@ final class NodeAccessCheck {
     }
 
     private static void checkMethod(NodeRoute route, String method) {
-        if (route == NodeRoute.KEYS && !KeyController.METHODS.contains(method)) {
-            throw new ProblemException(
-                            405,
-                            "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
-                                    .formatted(ProblemException.excerpt(method)))
-                    .header("Allow", String.join(", ", KeyController.METHODS));
+        if (route == NodeRoute.KEYS) {
+            KeyController.checkMethod(method);
         }
         if (route == NodeRoute.BATCHES && !method.equals("POST")) {
             throw new ProblemException(405, "batches must be sent with POST")

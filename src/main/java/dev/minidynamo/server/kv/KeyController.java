@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -29,6 +30,17 @@ public class KeyController {
 
     KeyController(KeyService keyService) {
         this.keyService = keyService;
+    }
+
+    /** Throws a {@link ProblemException} if {@code /kv} lacks a method. Its case counts. */
+    public static void checkMethod(String method) {
+        if (!METHODS.contains(method)) {
+            throw new ProblemException(
+                            405,
+                            "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
+                                    .formatted(ProblemException.excerpt(method)))
+                    .header("Allow", String.join(", ", METHODS));
+        }
     }
 
     @GetMapping(ANY_KEY)

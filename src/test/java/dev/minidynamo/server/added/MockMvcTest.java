@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.context.ApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -28,6 +29,13 @@ class MockMvcTest {
                 .hasBodyTextEqualTo("world");
         assertThat(mvc.get().uri("/kv?prefix=h")).bodyText().contains("\"key\":\"hello\"");
         assertThat(mvc.get().uri("/kv/hello?r=9")).hasStatus(400);
+    }
+
+    @Test
+    void endpointsThatAreNotExposedCostTheStartNothing(@Autowired ApplicationContext context) {
+        assertThat(context.getBeanDefinitionNames())
+                .anyMatch(name -> name.contains("HealthEndpoint"))
+                .noneMatch(name -> name.matches(".*(OptionalEndpoints|LoggersEndpoint).*"));
     }
 
     @Test

@@ -50,6 +50,10 @@ class KeyProxyIT {
                         .environment("DYNAMO_API_TOKEN", "token")
                         .jvmFlags("-Xmx96m", "-XX:+ExitOnOutOfMemoryError") // as in the image
                         .flags("--heap=1g", "--dynamo.max-value-bytes=" + MAX_VALUE_BYTES)
+                        .flags(
+                                "--server.compression.enabled=true",
+                                "--server.compression.min-response-size=1",
+                                "--server.server-header=lab")
                         .startWithDashboard();
         dashboard = URI.create(cluster.dashboardUrl()).getPort();
         node = cluster.port("n1");
@@ -117,6 +121,8 @@ class KeyProxyIT {
                 new Case(401, "PUT", "/kv/a", "", "x".repeat(5_000_000)),
                 new Case(405, "POST", "/kv/a"),
                 new Case(405, "TRACE", "/kv/a"),
+                new Case(405, "put", "/kv/a"),
+                new Case(405, "head", "/kv/a"),
                 new Case(405, "PURGE", "/kv/a"),
                 new Case(400, "GET", "/kv/"),
                 new Case(400, "GET", "/kv?limit=0"),
@@ -181,6 +187,21 @@ class KeyProxyIT {
             assertThat(client.answer().status()).isEqualTo(204);
         }
         assertThat(send(node, "GET", "/kv/chunks", TOKEN, "").text()).isEqualTo("ab");
+    }
+
+    @Test
+    void thePropertiesOfTheWebServerApplyToListsButCompressNoValue() {
+        String gzip = TOKEN + "Accept-Encoding: gzip\r\n";
+        send(node, "PUT", "/kv/text?w=2", TOKEN + "Content-Type: text/plain\r\n", "v".repeat(5000));
+
+        RawHttp.Answer list = send(dashboard, "GET", "/kv", gzip, "");
+        RawHttp.Answer value = send(dashboard, "GET", "/kv/text", gzip, "");
+
+        assertThat(list.header("Content-Encoding")).isEqualTo("gzip");
+        assertThat(list.head()).containsOnlyOnce("Server: lab");
+        assertThat(value.text()).isEqualTo("v".repeat(5000));
+        assertThat(value.header("ETag"))
+                .isEqualTo(send(node, "GET", "/kv/text", gzip, "").header("ETag"));
     }
 
     @Test

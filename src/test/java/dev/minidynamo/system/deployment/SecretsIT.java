@@ -73,6 +73,7 @@ class SecretsIT {
                 RealCluster.of(1)
                         .environment("DYNAMO_SECRET", secret)
                         .environment("DYNAMO_API_TOKEN", token)
+                        .jvmFlags("-Djdk.httpclient.HttpClient.log=headers")
                         .flags(
                                 "--logging.level.root=debug",
                                 "--logging.level.org.eclipse.jetty=trace",
@@ -107,6 +108,8 @@ class SecretsIT {
                             cluster.log("agent").contains("last-of-the-dashboard")
                                     && cluster.log("agent").contains("last-of-the-node"));
 
+            assertThat(cluster.log("agent").lines())
+                    .anyMatch(line -> line.contains("Authorization: ******"));
             // Jetty would print the beginning and the end of a buffer.
             for (String part : List.of("Xq7sec", "etZk41", "Wv9tok", "enYj82", password)) {
                 assertThat(cluster.log("agent").lines()).noneMatch(line -> line.contains(part));

@@ -38,7 +38,9 @@ class VariablesIT {
                         .startWithDashboard()) {
             assertThat(cluster.put("n1", "hello", "world")).isEqualTo(204);
             String management = "http://127.0.0.1:" + ports.getLast() + "/actuator/health";
-            assertThat(cluster.send("GET", management, null).statusCode()).isEqualTo(200);
+            cluster.await(
+                    "the dashboard is healthy",
+                    () -> cluster.send("GET", management, null).statusCode() == 200);
         }
     }
 }

@@ -1,0 +1,94 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import java.util.List;
+
+/** The components of a dashboard's health. Its liveness does not depend on the nodes. */
+@Configuration(proxyBeanMethods = false)
+class DashboardHealthIndicators {
+
+    /** Whether every key can be read and written at this port. */
+    @Bean
+    HealthIndicator clusterHealthIndicator(ClusterPoller poller) {
+        return () -> cluster(poller.snapshot());
+    }
+
+    static Health cluster(ClusterSnapshot snapshot) {
+        List<String> up =
+                snapshot.nodes().stream()
+                        .filter(NodeSnapshot::reads)
+                        .map(NodeSnapshot::id)
+                        .toList();
+        List<String> down =
+                snapshot.nodes().stream()
+                        .map(NodeSnapshot::id)
+                        .filter(id -> !up.contains(id))
+                        .toList();
+        return (servesKeys(snapshot) ? Health.up() : Health.down())
+                .withDetail("up", up)
+                .withDetail("down", down)
+                .withDetail("takesWrites", takesWrites(snapshot))
+                .withDetail("readsEveryKey", snapshot.readsEveryKey())
+                .build();
+    }
+
+    private static boolean servesKeys(ClusterSnapshot snapshot) {
+        return takesWrites(snapshot) && snapshot.readsEveryKey();
+    }
+
+    /** Whether the node that gets the requests for {@code /kv} reaches enough others. */
+    private static boolean takesWrites(ClusterSnapshot snapshot) {
+        return snapshot.takesWrites()
+                && snapshot.takingWrites().contains(snapshot.nodesToAsk().getFirst().id());
+    }
+
+    /** Replaces Spring's indicator, which knows nothing of the nodes. */
+    @Bean
+    HealthIndicator readinessStateHealthIndicator(
+            ApplicationAvailability application, ClusterPoller poller) {
+        Readiness readiness = new Readiness(application);
+        poller.onSnapshot(readiness::observe);
+        return readiness;
+    }
+
+    /**
+     * A dashboard becomes ready when it first serves keys. It stays so, because its page is needed
+     * most while nodes are down.
+     */
+    static final class Readiness implements HealthIndicator {
+
+        private final ApplicationAvailability application;
+        private volatile boolean hasServed;
+
+        Readiness(ApplicationAvailability application) {
+            this.application = application;
+        }
+
+        void observe(ClusterSnapshot snapshot) {
+            if (!hasServed && servesKeys(snapshot)) {
+                hasServed = true;
+            }
+        }
+
+        @Override
+        public Health health() {
+            if (!hasServed) {
+                return Health.outOfService()
+                        .withDetail("why", "Too few nodes have been up so far.")
+                        .build();
+            }
+            boolean accepting = application.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
+            return (accepting ? Health.up() : Health.outOfService()).build();
+        }
+    }
+}

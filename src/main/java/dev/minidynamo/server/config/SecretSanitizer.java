@@ -1,0 +1,30 @@
+package dev.minidynamo.server.config;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+
+import java.util.regex.Pattern;
+
+/**
+ * Hides the secrets, the API token and passwords in {@code /actuator/env} and {@code
+ * /actuator/configprops}, even if the user lets these show values.
+ */
+public final class SecretSanitizer implements SanitizingFunction {
+
+    private static final Pattern CONFIDENTIAL_NAME = Pattern.compile("(?i)secret|token|password");
+
+    private final Settings settings;
+
+    public SecretSanitizer(Settings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public SanitizableData apply(SanitizableData data) {
+        String value = String.valueOf(data.getValue());
+        boolean confidential =
+                CONFIDENTIAL_NAME.matcher(data.getKey()).find()
+                        || settings.confidential().stream().anyMatch(value::contains);
+        return confidential ? data.withSanitizedValue() : data;
+    }
+}
