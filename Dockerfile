@@ -1,5 +1,5 @@
 # Builds Mini Dynamo from its sources. The image contains only what is needed to run it.
-# MVNW_REPOURL: the URL of a Maven repository from which to download Maven, if the Apache archive
+# MVNW_REPOURL: the URL of a Maven repository from which to download Maven, if Apache's servers
 # cannot be reached.
 # VERSION: the version of a release.
 
@@ -28,7 +28,7 @@ RUN jlink --add-modules java.se,jdk.management,jdk.unsupported --strip-java-debu
 
 # The operating system of the Java image, without Java.
 FROM eclipse-temurin:25-jre AS system
-RUN rm -rf /opt/java /usr/share/doc /usr/share/locale /usr/share/man /var/cache/* /var/lib/apt/lists/*
+RUN rm -rf /opt/java /usr/share/doc /usr/share/fonts /usr/share/i18n /usr/share/locale /usr/share/man /var/cache/* /var/lib/apt/lists/*
 
 
 FROM scratch
@@ -36,9 +36,10 @@ COPY --from=system / /
 COPY --from=build /java /opt/java
 ENV PATH=/opt/java/bin:/usr/bin:/bin LANG=C.UTF-8
 WORKDIR /app
-COPY docker/healthy docker/nodes.json docker/one-container.json ./
+COPY docker/healthy docker/compose.json docker/one-container.json ./
+COPY docker/mini-dynamo /usr/bin/
 # A download of the sources may have lost the permissions of its files.
-RUN chmod 0755 healthy && chmod 0644 nodes.json one-container.json
+RUN chmod 0755 healthy /usr/bin/mini-dynamo && chmod 0644 compose.json one-container.json && cp compose.json nodes.json
 COPY --from=build /layers/dependencies/ ./
 COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./
@@ -53,11 +54,5 @@ RUN java -XX:ActiveProcessorCount=2 -XX:+UseSerialGC -XX:+UseCompactObjectHeader
 RUN mkdir -m 0700 /data && chown 10001:10001 /data
 USER 10001:10001
 VOLUME /data
-ENV DYNAMO_CONFIG=/app/nodes.json
-# The heap is small because agents and dashboards need little. An agent starts its node with a larger heap (--heap) and the same
-# cache. ActiveProcessorCount=2 makes it choose the garbage collector for which the cache was created. Only the node uses Java's
-# optimising compiler, which would double the work of starting an agent or a dashboard.
-ENTRYPOINT ["java", "-XX:ActiveProcessorCount=2", "-XX:CompilationMode=quick-only", "-XX:AOTCache=/app/start.aot", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-jar", "/app/mini-dynamo.jar"]
-# Without arguments, the container runs three nodes and the dashboard: docker run -p 127.0.0.1:8080:8080 mini-dynamo
-# --insecure: nobody reaches the dashboard unless its port is published.
-CMD ["--config=/app/one-container.json", "--data-dir=/data", "--listen=0.0.0.0:8080", "--insecure"]
+# Without a command, the container runs the nodes and the dashboard: docker run -p 127.0.0.1:8080:8080 mini-dynamo --nodes=5
+ENTRYPOINT ["mini-dynamo"]

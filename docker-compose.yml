@@ -1,9 +1,11 @@
 # A cluster of three nodes on this machine: docker compose up
+# After a change of the sources: docker compose up --build
 # Each of the containers n1, n2 and n3 runs an agent with one node. The dashboard on http://localhost:8080 controls them.
 # All ports are published on 127.0.0.1 only. Change them with N1_PORT to N4_PORT and DASHBOARD_PORT.
 
 x-program: &program
   image: mini-dynamo
+  pull_policy: never
   read_only: true
   tmpfs:
     - /tmp
@@ -11,17 +13,22 @@ x-program: &program
     - ALL
   security_opt:
     - no-new-privileges:true
-  environment:
+  environment: &environment
     # Nodes, agents and the dashboard authenticate each other with this secret. The default is public and
     # for development only. Set DYNAMO_SECRET before other machines can reach these containers.
     DYNAMO_SECRET: ${DYNAMO_SECRET:-for-development-only}
+    DYNAMO_OTHER_SECRET: ${DYNAMO_OTHER_SECRET:-}
+    # If this is set, clients of /kv must send it as a bearer token.
+    DYNAMO_API_TOKEN: ${DYNAMO_API_TOKEN:-}
+    # The default addresses of commands such as: docker compose exec n1 mini-dynamo status
+    MINI_DYNAMO_URL: n1:9001,n2:9002,n3:9003
+    MINI_DYNAMO_DASHBOARD: console:8080
   # An agent gives its node 8 seconds to shut down.
   stop_grace_period: 15s
 
 # Only n1 builds the image, because concurrent builds of the same tag can fail.
 x-other: &other
   <<: *program
-  pull_policy: never
   depends_on: [n1]
 
 services:
@@ -90,13 +97,14 @@ services:
     # --insecure: the dashboard requires no secret, because only this machine can reach its published port.
     command: [console, "--listen=0.0.0.0:8080", --insecure]
     environment:
-      DYNAMO_SECRET: ${DYNAMO_SECRET:-for-development-only}
+      <<: *environment
       # The addresses of the nodes from this machine, for the commands that the dashboard shows.
       DYNAMO_PUBLISHED: n1=localhost:${N1_PORT:-9001},n2=localhost:${N2_PORT:-9002},n3=localhost:${N3_PORT:-9003},n4=localhost:${N4_PORT:-9004}
     ports:
       - "127.0.0.1:${DASHBOARD_PORT:-8080}:8080"
     healthcheck:
       <<: *health
+      # Not /actuator/health, which is DOWN while a demonstration has killed too many nodes.
       test: [CMD, /app/healthy, localhost, "8080", /img/icon.svg]
 
 volumes:

@@ -191,7 +191,6 @@ mkdir -p -- "${MAVEN_HOME%/*}"
 
 # Download and Install Apache Maven
 verbose "Couldn't find MAVEN_HOME, downloading and installing it ..."
-verbose "Downloading from: $distributionUrl"
 verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
 # verbose opt
@@ -204,13 +203,13 @@ case "${MVNW_PASSWORD:+has-password}" in
 has-password) [ -n "${MVNW_USERNAME-}" ] || MVNW_USERNAME='' MVNW_PASSWORD='' ;;
 esac
 
-advice="Install Maven, or set MVNW_REPOURL to a Maven repository that can be reached."
+# Changed from the standard script: fetch URL can fail, and is called for several servers.
 if [ -z "${MVNW_USERNAME-}" ] && command -v wget >/dev/null; then
   verbose "Found wget ... using wget"
-  wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} "$distributionUrl" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName" || die "wget: Failed to fetch $distributionUrl. $advice"
+  fetch() { wget ${__MVNW_QUIET_WGET:+"$__MVNW_QUIET_WGET"} -T 30 -t 1 "$1" -O "$TMP_DOWNLOAD_DIR/$distributionUrlName"; }
 elif [ -z "${MVNW_USERNAME-}" ] && command -v curl >/dev/null; then
   verbose "Found curl ... using curl"
-  curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$distributionUrl" || die "curl: Failed to fetch $distributionUrl. $advice"
+  fetch() { curl ${__MVNW_QUIET_CURL:+"$__MVNW_QUIET_CURL"} --connect-timeout 30 -f -L -o "$TMP_DOWNLOAD_DIR/$distributionUrlName" "$1"; }
 elif set_java_home; then
   verbose "Falling back to use Java to download"
   javaSource="$TMP_DOWNLOAD_DIR/Downloader.java"
@@ -232,11 +231,28 @@ elif set_java_home; then
   # For Cygwin/MinGW, switch paths to Windows format before running javac and java
   verbose " - Compiling Downloader.java ..."
   "$(native_path "$JAVACCMD")" "$(native_path "$javaSource")" || die "Failed to compile Downloader.java"
-  verbose " - Running Downloader.java ..."
-  "$(native_path "$JAVACMD")" -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$distributionUrl" "$(native_path "$targetZip")" || die "java: Failed to fetch $distributionUrl. $advice"
+  fetch() {
+    verbose " - Running Downloader.java ..."
+    "$(native_path "$JAVACMD")" -Dsun.net.client.defaultConnectTimeout=30000 -cp "$(native_path "$TMP_DOWNLOAD_DIR")" Downloader "$1" "$(native_path "$targetZip")"
+  }
 else
   die "Install a JDK 25, and put it on the PATH or set JAVA_HOME."
 fi
+
+# Apache's archive limits busy addresses, such as that of a classroom. Its download servers do not, but have only current versions.
+urls="$distributionUrl"
+case "$distributionUrl" in
+https://archive.apache.org/dist/*) urls="https://dlcdn.apache.org/${distributionUrl#*/dist/} $distributionUrl" ;;
+esac
+fetch_any() {
+  for url in $urls; do
+    verbose "Downloading from: $url"
+    rm -f -- "$TMP_DOWNLOAD_DIR/$distributionUrlName"
+    if fetch "$url"; then return; fi
+  done
+  return 1
+}
+fetch_any || { sleep 5 && fetch_any; } || die "Failed to fetch $distributionUrl. Install Maven, or set MVNW_REPOURL to a Maven repository that can be reached."
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file
 if [ -n "${distributionSha256Sum-}" ]; then

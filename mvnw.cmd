@@ -120,7 +120,17 @@ if ($env:MVNW_USERNAME -and $env:MVNW_PASSWORD) {
   $webclient.Credentials = New-Object System.Net.NetworkCredential($env:MVNW_USERNAME, $env:MVNW_PASSWORD)
 }
 [Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12
-$webclient.DownloadFile($distributionUrl, "$TMP_DOWNLOAD_DIR/$distributionUrlName") | Out-Null
+# (changed from the standard script: Apache's download servers come before its archive, and both are tried twice)
+$urls = @(($distributionUrl -replace '^https://archive\.apache\.org/dist/','https://dlcdn.apache.org/'), $distributionUrl) * 2
+for ($i = 0; $i -lt $urls.Count; $i++) {
+  try {
+    $webclient.DownloadFile($urls[$i], "$TMP_DOWNLOAD_DIR/$distributionUrlName") | Out-Null
+    break
+  } catch {
+    if ($i -eq $urls.Count - 1) { throw }
+    Start-Sleep -Seconds 2
+  }
+}
 
 # If specified, validate the SHA-256 sum of the Maven distribution zip file
 $distributionSha256Sum = (Get-Content -Raw "$scriptDir/.mvn/wrapper/maven-wrapper.properties" | ConvertFrom-StringData).distributionSha256Sum

@@ -13,25 +13,40 @@ import tools.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What {@code docker compose up} needs of its file, without an engine. */
 class ComposeFileTest {
 
-    @Test
-    void oneServiceBuildsTheImageThatAllOthersUse() throws IOException {
+    private static JsonNode services() throws IOException {
         Object file =
                 new Yaml(new SafeConstructor(new LoaderOptions()))
                         .load(Files.readString(Path.of("docker-compose.yml")));
-        JsonNode services = JsonMapper.shared().valueToTree(file).path("services");
+        return JsonMapper.shared().valueToTree(file).path("services");
+    }
+
+    @Test
+    void oneServiceBuildsTheImageThatAllOthersUseAndNonePullsIt() throws IOException {
+        JsonNode services = services();
         assertThat(services.findValuesAsString("image")).hasSize(5).containsOnly("mini-dynamo");
+        assertThat(services.findValuesAsString("pull_policy")).hasSize(5).containsOnly("never");
         assertThat(services.findParents("build")).containsExactly(services.get("n1"));
-        services.properties()
-                .forEach(service -> {
-                    if (!service.getKey().equals("n1")) {
-                        assertThat(service.getValue().path("pull_policy").asString())
-                                .isEqualTo("never");
-                        assertThat(service.getValue().path("depends_on").toString()).contains("n1");
-                    }
-                });
+        assertThat(services.findValues("depends_on"))
+                .hasSize(4)
+                .allMatch(others -> others.toString().contains("n1"));
+    }
+
+    @Test
+    void everyServiceGetsTheSecretsAndTheToken() throws IOException {
+        for (String name : List.of("DYNAMO_SECRET", "DYNAMO_OTHER_SECRET", "DYNAMO_API_TOKEN")) {
+            assertThat(services().findValuesAsString(name))
+                    .hasSize(5)
+                    .allMatch(value -> value.startsWith("${" + name + ":-"));
+        }
+    }
+
+    @Test
+    void theDashboardIsHealthyWithoutItsNodes() throws IOException {
+        assertThat(services().at("/console/healthcheck/test").toString()).contains("/img/icon.svg");
     }
 }
