@@ -249,7 +249,7 @@ paths:
       security: []
       responses:
         "200":
-          description: The node answers. If the memory for keys is nearly full, a sentence after `ok` says so.
+          description: The node answers. If it has a lasting problem, such as a full disk, the text begins with `ok, but` and names it.
           content:
             text/plain:
               schema: { type: string, pattern: "^ok" }

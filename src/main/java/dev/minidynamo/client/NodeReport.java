@@ -1,6 +1,7 @@
 package dev.minidynamo.client;
 
 import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.NodeStatus.ClockStatus;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * {@code /debug/status}: the state of a node.
@@ -40,10 +42,15 @@ public record NodeReport(
         AntiEntropyStatus antiEntropy,
         CoordinatorStatus coordinator,
         FailureDetectorStatus peers,
+        List<NodeProblem> problems,
         List<NodeEvent> events,
         Map<String, Link> links,
         @Nullable List<List<Integer>> pendingPartitions,
         @Nullable String mode) {
+
+    public NodeReport {
+        problems = Objects.requireNonNullElse(problems, List.of()); // Older nodes do not send it.
+    }
 
     /** A fault on the link to a peer. */
     public record Link(boolean drop, int delayMillis, int lossPercent, long leftMillis) {

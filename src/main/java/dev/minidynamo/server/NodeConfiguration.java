@@ -78,7 +78,7 @@ public class NodeConfiguration {
     /** Ends the process at once, because its memory may be corrupt. The log on disk is correct. */
     private static void halt(String reason) {
         try {
-            LOG.error("{} The process ends; its next start recovers from the log.", reason);
+            LOG.error("{} The process ends.", reason);
         } finally { // logging can fail if a class cannot be loaded
             Runtime.getRuntime().halt(EXIT_FATAL);
         }

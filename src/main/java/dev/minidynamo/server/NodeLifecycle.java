@@ -58,6 +58,11 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.ringChanges().setDrainMillis(drainMillis);
                     node.failureDetector()
                             .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
+                    node.problemMonitor()
+                            .listen(
+                                    problem -> LOG.warn("{}", problem.text()),
+                                    problem ->
+                                            LOG.info("A problem is over: {}.", problem.subject()));
                     node.start();
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });

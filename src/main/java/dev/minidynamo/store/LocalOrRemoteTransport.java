@@ -33,6 +33,11 @@ public final class LocalOrRemoteTransport implements Transport {
     static final Reply RING_CHANGED =
             new Reply.Refused(Reason.RING_MISMATCH, "the ring has changed");
 
+    /** The reply if one of the two nodes doubts the other; see {@link PurgeHorizon}. */
+    private static final Reply OTHER_HISTORY =
+            new Reply.Refused(
+                    Reason.NOT_SYNCHRONISED, "the two data folders may have different histories");
+
     private final NodeId self;
     private final Clock clock;
     private final Scheduler scheduler;
@@ -67,7 +72,19 @@ public final class LocalOrRemoteTransport implements Transport {
     }
 
     RequestHandler handler() {
-        return (from, request, onReply) -> parts.handler.handle(from, request, onReply);
+        return (from, request, onReply) -> {
+            if (isRefused(from, request)) {
+                onReply.accept(OTHER_HISTORY);
+            } else {
+                parts.handler.handle(from, request, onReply);
+            }
+        };
+    }
+
+    /** With a member that it doubts, a node exchanges only heartbeats and rings. */
+    private boolean isRefused(NodeId peer, Request request) {
+        return parts.horizon.doubts(peer)
+                && !(request instanceof Request.Ping || request.isAboutTheRing());
     }
 
     void intercept(UnaryOperator<RequestHandler> interceptor) {
@@ -136,6 +153,8 @@ public final class LocalOrRemoteTransport implements Transport {
         Call call = new Call(to, request, priority, timeoutMillis, onReply);
         if (to.equals(self)) {
             scheduler.execute(() -> handleLocally(call));
+        } else if (isRefused(to, request)) {
+            scheduler.execute(() -> call.answer(OTHER_HISTORY));
         } else {
             sendRemotely(call, timeoutMillis);
         }
@@ -173,6 +192,8 @@ public final class LocalOrRemoteTransport implements Transport {
                             && !call.request.isAboutTheRing()) {
                         call.answerIfLate(reply);
                         parts.gossip.exchange(call.to, () -> sendAgain(call, reply));
+                    } else if (isRefused(call.to, call.request)) {
+                        call.answer(OTHER_HISTORY);
                     } else {
                         call.answer(hasOutdatedCell(call.to, reply) ? Replica.OUTDATED : reply);
                     }

@@ -1,6 +1,7 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -25,7 +26,7 @@ import java.util.Map;
 
 /**
  * Records the events of a node for the timeline of the dashboard. Once a second, it reads the
- * status of the node's parts.
+ * status of the node's parts, and passes it on to the {@link NodeProblemMonitor}.
  */
 public final class NodeEventLog {
 
@@ -44,6 +45,7 @@ public final class NodeEventLog {
     private final QuorumCoordinator coordinator;
     private final FailureDetector failureDetector;
     private final RingChangeCoordinator ringChanges;
+    private final NodeProblemMonitor problemMonitor;
     private final NodeEnvironment environment;
 
     private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
@@ -67,6 +69,7 @@ public final class NodeEventLog {
             QuorumCoordinator coordinator,
             FailureDetector failureDetector,
             RingChangeCoordinator ringChanges,
+            NodeProblemMonitor problemMonitor,
             NodeEnvironment environment) {
         this.store = store;
         this.hintManager = hintManager;
@@ -74,6 +77,7 @@ public final class NodeEventLog {
         this.coordinator = coordinator;
         this.failureDetector = failureDetector;
         this.ringChanges = ringChanges;
+        this.problemMonitor = problemMonitor;
         this.environment = environment;
     }
 
@@ -96,6 +100,7 @@ public final class NodeEventLog {
         failureDetector.onChange(this::peerChanged);
         failureDetector.onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));
         hintManager.onLoss(this::hintLost);
+        problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
         timer = environment.scheduler().every(PERIOD_MILLIS, this::poll);
     }
 
@@ -135,14 +140,15 @@ public final class NodeEventLog {
     }
 
     private void poll() {
-        String refusal = ringChanges.fileRefusal();
-        String message = refusal.isEmpty() ? ringChanges.fileDifference() : refusal;
-        if (!message.equals(fileMessage)) {
+        StoreStatus storage = store.status();
+        HintStatus hintStatus = hintManager.status();
+        AntiEntropyStatus repair = antiEntropy.status();
+        problemMonitor.check(storage, hintStatus, repair);
+
+        String message = ringChanges.fileDifference();
+        if (!message.equals(fileMessage) && ringChanges.fileRefusal().isEmpty()) {
             fileMessage = message;
             add("nodes_file", message.isEmpty() ? "nodes.json names the members." : message);
-            if (!refusal.isEmpty()) {
-                environment.progress().accept(refusal);
-            }
         }
         lostHints.forEach((lost, hints) ->
                 add(
@@ -152,16 +158,16 @@ public final class NodeEventLog {
                                 + lost
                                 + ". Anti-entropy brings what they held."));
         lostHints.clear();
-        List<HintStatus.Target> hints = hintManager.status().targets();
+        List<HintStatus.Target> hints = hintStatus.targets();
         long stored = hints.stream().mapToLong(HintStatus.Target::stored).sum();
         long delivered = hints.stream().mapToLong(HintStatus.Target::delivered).sum();
         long repairs = coordinator.status().repairs();
-        long pulled = antiEntropy.status().totalPulled();
+        long pulled = repair.totalPulled();
         addIfIncreased("hint_stored", stored, "hint", "stored");
         addIfIncreased("repaired", repairs, "stale replica", "repaired");
         addIfIncreased("hint_delivered", delivered, "hint", "delivered");
         addIfIncreased("pulled", pulled, "key", "pulled by anti-entropy");
-        addStorageEvents(store.status());
+        addStorageEvents(storage);
         if (mayAnswer != mayAnswerNow()) {
             mayAnswer = !mayAnswer;
             String now = mayAnswer ? "Has caught up and counts in reads." : "Must catch up first.";

@@ -30,6 +30,7 @@ public record NodeStatus(
         CoordinatorStatus coordinator,
         FailureDetectorStatus failureDetector,
         String nodesFileRefusal,
+        List<NodeProblem> problems,
         List<NodeEvent> events) {
 
     /**

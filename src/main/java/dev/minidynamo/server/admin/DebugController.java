@@ -83,6 +83,7 @@ final class DebugController {
                         status.antiEntropy(),
                         status.coordinator(),
                         status.failureDetector(),
+                        status.problems(),
                         status.events(),
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(

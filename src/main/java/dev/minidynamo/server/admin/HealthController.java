@@ -3,6 +3,7 @@ package dev.minidynamo.server.admin;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** {@code /health}: whether the node answers. */
+import java.util.List;
+
+/** {@code /health}: whether the node answers, and which problems it has. */
 @RestController
 public class HealthController {
 
@@ -43,13 +46,11 @@ public class HealthController {
     }
 
     private String condition() {
-        if (node == null) {
+        List<NodeProblem> problems = node == null ? List.of() : node.problemMonitor().problems();
+        if (problems.isEmpty()) {
             return "ok";
         }
-        if (node.store().status().isMemoryShort()) {
-            return "ok, but the memory for keys is nearly full; increase the setting heap";
-        }
-        String refusal = node.ringChanges().fileRefusal();
-        return refusal.isEmpty() ? "ok" : "ok, but " + refusal;
+        String text = String.join(" ", problems.stream().map(NodeProblem::text).toList());
+        return "ok, but " + Character.toLowerCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -2,6 +2,7 @@ package dev.minidynamo.server.metrics;
 
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.hints.HintStatus;
@@ -157,6 +158,17 @@ final class NodeHealthIndicators {
             return refusal.isEmpty()
                     ? Health.up().build()
                     : Health.down().withDetail("why", refusal).build();
+        });
+    }
+
+    /** Whether the node is free of failures that last. */
+    @Bean
+    HealthIndicator problemsHealthIndicator() {
+        return fromSample(sample -> {
+            List<NodeProblem> problems = sample.status().problems();
+            Health.Builder health = upIf(problems.isEmpty());
+            problems.forEach(problem -> health.withDetail(problem.subject(), problem.text()));
+            return health.build();
         });
     }
 

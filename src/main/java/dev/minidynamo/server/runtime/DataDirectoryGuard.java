@@ -55,9 +55,23 @@ final class DataDirectoryGuard {
             // The node has run before.
         }
         // If another user owns the directory, as with a container's volume, its permissions decide.
-        return new DataDirectoryGuard(
+        boolean privateEntries =
                 root.getFileSystem().supportedFileAttributeViews().contains("posix")
-                        && Files.getOwner(root).equals(Files.getOwner(lock)));
+                        && Files.getOwner(root).equals(Files.getOwner(lock));
+        if (privateEntries) {
+            closeStore(root);
+        }
+        return new DataDirectoryGuard(privateEntries);
+    }
+
+    /** Closes the files that the node has not created itself, such as those of a backup. */
+    private static void closeStore(Path root) throws IOException {
+        for (String name : NAMES) {
+            Path entry = root.resolve(name);
+            if (!name.equals(LOCK) && Files.exists(entry)) {
+                makePrivate(entry);
+            }
+        }
     }
 
     FileAttribute<?>[] newFileAttributes() {
@@ -77,11 +91,12 @@ final class DataDirectoryGuard {
                 : new FileAttribute<?>[0];
     }
 
-    private static void makePrivate(Path root) throws IOException {
+    private static void makePrivate(Path entry) throws IOException {
+        String permissions = Files.isDirectory(entry) ? PRIVATE_FOLDER : PRIVATE_FILE;
         try {
-            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString(PRIVATE_FOLDER));
+            Files.setPosixFilePermissions(entry, PosixFilePermissions.fromString(permissions));
         } catch (FileSystemException | UnsupportedOperationException notOurs) {
-            // Another user owns the directory, or this is Windows.
+            // Another user owns the entry, or this is Windows.
         }
     }
 

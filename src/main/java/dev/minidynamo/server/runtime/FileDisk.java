@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,10 +48,28 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final FileChannel lockChannel;
     private final DataDirectoryGuard guard;
 
-    private FileDisk(Path root, FileChannel lockChannel, DataDirectoryGuard guard) {
+    /** The identity of the locked file; null if the file system gives its files none. */
+    private final @Nullable Object lockKey;
+
+    private FileDisk(Path root, FileChannel lockChannel, DataDirectoryGuard guard)
+            throws IOException {
         this.guard = guard;
         this.root = root;
         this.lockChannel = lockChannel;
+        this.lockKey = currentLockKey();
+    }
+
+    private @Nullable Object currentLockKey() throws IOException {
+        return Files.readAttributes(
+                        root.resolve(DataDirectoryGuard.LOCK), BasicFileAttributes.class)
+                .fileKey();
+    }
+
+    /** Keeps the node from writing into a directory that is no longer the one it has read. */
+    private void requireSameDirectory() throws IOException {
+        if (!exists(DataDirectoryGuard.LOCK) || !Objects.equals(lockKey, currentLockKey())) {
+            throw new IOException(root + " was deleted or replaced while the node ran");
+        }
     }
 
     /** Locks the directory, and creates it if it does not exist. */
@@ -162,6 +182,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public DiskFile open(String path) throws IOException {
         Path file = resolve(path);
+        requireSameDirectory();
         return translating(() -> new OpenFile(file, channel(file, guard.newFileAttributes())));
     }
 
@@ -213,7 +234,7 @@ public final class FileDisk implements Disk, AutoCloseable {
      * @return false if the file system cannot sync directories
      */
     static boolean sync(Path directory) throws IOException {
-        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (!isPosix(directory)) {
             return true;
         }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -226,6 +247,10 @@ public final class FileDisk implements Disk, AutoCloseable {
             }
             throw e;
         }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override
@@ -300,6 +325,11 @@ public final class FileDisk implements Disk, AutoCloseable {
                 channel.force(false);
             } catch (IOException e) {
                 throw DiskFullDetector.translatedAtSync(e);
+            }
+            // Except on Windows, a deleted file can still be written and synced, but no restart
+            // finds it.
+            if (isPosix(path) && !Files.exists(path)) {
+                throw new IOException(path + " was deleted while the node ran");
             }
         }
 

@@ -60,8 +60,7 @@ public final class OutdatedCellDropper {
      */
     void drop(Runnable done) {
         long removed = horizon.highest().removed();
-        List<DroppableCells> all = new ArrayList<>(hints.get());
-        all.add(new StoredCopies());
+        List<DroppableCells> all = all();
         decided = all.stream().noneMatch(cells -> cells.isWritingBefore(removed));
         Scheduler.forEach(
                 all,
@@ -72,6 +71,26 @@ public final class OutdatedCellDropper {
                     }
                     horizon.whenDurable(done);
                 });
+    }
+
+    private List<DroppableCells> all() {
+        List<DroppableCells> all = new ArrayList<>(hints.get());
+        all.add(new StoredCopies());
+        return all;
+    }
+
+    /** Whether the store or a hint has a cell from before a time. May search the whole index. */
+    boolean holdsCellBefore(long millis) {
+        for (DroppableCells cells : all()) {
+            for (int leaf = 0; leaf != IndexEntryPage.END; ) {
+                IndexEntryPage page = cells.writtenBefore(millis, leaf, 1);
+                if (!page.entries().isEmpty()) {
+                    return true;
+                }
+                leaf = page.nextLeaf();
+            }
+        }
+        return false;
     }
 
     private void drop(DroppableCells cells, long beforeMillis, Runnable done) {

@@ -185,8 +185,9 @@ public final class PartitionCatchUpTracker {
         return !outdated && !writing;
     }
 
+    /** Writes the file, without the partitions that still have to be compared. */
     void write(Runnable durable) {
-        completeFile.write(durable);
+        completeFile.writeWithout(toCompare, durable);
     }
 
     private static BitSet partitionsOf(BitSet leaves) {

@@ -47,13 +47,14 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
      *
      * <p>A file removes members at once, without their data, and a write may be on only W of them
      * (P1). So it removes that many only if they are down, which means that their data is lost
-     * anyway. It never removes most members: they may just not have started yet, and the few that
-     * stay may be the only ones with this file.
+     * anyway. But they may also just not have started yet. So it never removes N members, which may
+     * be all owners of a key, nor most members, because the few that stay may be the only ones with
+     * this file.
      *
      * @param formerMembers the nodes that were removed before, and whose data the others have yet
      *     to replace
      */
-    String refusal(Membership current, Set<NodeId> formerMembers, Predicate<NodeId> isUp) {
+    public String refusal(Membership current, Set<NodeId> formerMembers, Predicate<NodeId> isUp) {
         Membership next = next(current);
         List<NodeId> members = current.config().ids();
         List<NodeId> removed =
@@ -61,10 +62,13 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
         if (removed.isEmpty()) {
             return "";
         }
+        int lostCopies = removed.size() + formerMembers.size();
+        boolean most = 2 * removed.size() > members.size();
         boolean losesData =
-                removed.size() + formerMembers.size() >= current.config().w()
-                        && removed.stream().anyMatch(isUp);
-        if (!losesData && 2 * removed.size() <= members.size()) {
+                removed.stream().anyMatch(isUp)
+                        ? lostCopies >= current.config().w()
+                        : lostCopies >= current.config().n() && !most;
+        if (!losesData && !most) {
             return "";
         }
         return "nodes.json is refused, because it would remove "
@@ -118,10 +122,21 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
                 + ", and the cluster has "
                 + describe(current.config())
                 + ". This node goes on with the cluster's ring; to change that, restart every node"
-                + " with the same file."
+                + " with the same file. If that is done, the log of "
+                + firstListed(current)
+                + " says what the change waits for."
                 + (current.config().hasQuorumsOf(current.config().withQuorumsOf(file))
                         ? ""
                         : " Until then, only sloppy requests use the r and w of nodes.json.");
+    }
+
+    /** Returns the members that stay and that the file lists. The first asks for the change. */
+    List<NodeId> listed(Membership current) {
+        return current.staying().stream().filter(file.ids()::contains).sorted().toList();
+    }
+
+    private String firstListed(Membership current) {
+        return listed(current).stream().map(NodeId::value).findFirst().orElse("a member");
     }
 
     private static String describe(ClusterConfig config) {

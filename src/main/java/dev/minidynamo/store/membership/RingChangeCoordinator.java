@@ -65,6 +65,11 @@ public final class RingChangeCoordinator {
     private Scheduler.Timer timer = () -> {};
     private boolean leading;
 
+    /** Why the last change that no operator has asked for was not made, or empty. */
+    private String lastObjection = "";
+
+    private String ownObjectionToJoin = "";
+
     /**
      * The highest epoch of the rings that other leaders may have written, as far as this node has
      * heard from the members. If such a leader died before it told any other node, only its disk
@@ -118,6 +123,19 @@ public final class RingChangeCoordinator {
         return nodesFile.difference(members());
     }
 
+    /**
+     * Returns the reason why a change that this node keeps asking for is not made, or an empty
+     * string.
+     */
+    public String objection() {
+        return lastObjection;
+    }
+
+    /** Returns the reason why this node has last refused to join the ring, or an empty string. */
+    public String objectionToJoin() {
+        return ring.contains(self) ? "" : ownObjectionToJoin;
+    }
+
     public void start() {
         gossip.saveQuorums();
         timer = scheduler.every(TICK_MILLIS, this::tick);
@@ -133,7 +151,9 @@ public final class RingChangeCoordinator {
         Membership current = members();
         Membership next = automaticChange(current);
         if (next != null && mayLead(next)) {
-            lead(next, /* removal= */ false, _ -> {});
+            lead(next, /* removal= */ false, reply -> lastObjection = objection(self, reply));
+        } else if (!leading && nodesFile.next(current) == null) {
+            lastObjection = "";
         }
         followFiles(current);
     }
@@ -162,7 +182,12 @@ public final class RingChangeCoordinator {
 
     /** Gets the leader's ring first, because a newcomer copies from the owners on that ring. */
     private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
-        gossip.exchange(leader, () -> onReply.accept(answer(voter.objectionToJoin(leader, next))));
+        gossip.exchange(
+                leader,
+                () -> {
+                    ownObjectionToJoin = voter.objectionToJoin(leader, next);
+                    onReply.accept(answer(ownObjectionToJoin));
+                });
     }
 
     private static Reply answer(String objection) {
@@ -352,11 +377,7 @@ public final class RingChangeCoordinator {
     private void followFiles(Membership current) {
 
         Membership next = nodesFile.next(current);
-        List<NodeId> listed =
-                current.staying().stream()
-                        .filter(nodesFile.file().ids()::contains)
-                        .sorted()
-                        .toList();
+        List<NodeId> listed = nodesFile.listed(current);
         if (next == null || leading || listed.indexOf(self) != 0 || !fileRefusal().isEmpty()) {
             return;
         }
@@ -373,7 +394,9 @@ public final class RingChangeCoordinator {
                                         || !listed.stream().allMatch(failureDetector::mayAnswer);
                         Membership step =
                                 unfinished ? NodesFileRingChange.removalFirst(current, next) : next;
-                        change(step, _ -> {});
+                        change(step, why -> lastObjection = why);
+                    } else {
+                        lastObjection = "";
                     }
                 });
     }

@@ -52,7 +52,9 @@ public final class CompletePartitionsFile {
         }
     }
 
-    public void write(Runnable durable) {
+    /** Removes partitions, and writes the file even if nothing has changed. */
+    public void writeWithout(BitSet incomplete, Runnable durable) {
+        partitions.andNot(incomplete);
         fileWriter.write(durable);
     }
 

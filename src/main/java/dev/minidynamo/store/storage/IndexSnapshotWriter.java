@@ -93,20 +93,22 @@ final class IndexSnapshotWriter {
         return Math.min(log.bytes(), segments * options.log().segmentBytes() + offset);
     }
 
-    /**
-     * Writes a snapshot if one is due according to {@link StoreOptions.Maintenance}: the log has
-     * grown by {@code snapshotBytes}, or it has grown at all and the last snapshot is older than
-     * {@code snapshotMillis}.
-     */
     void runIfNeeded() {
-        long grownBytes = logBytesSince();
+        if (!running && isDue()) {
+            run(outcome -> {});
+        }
+    }
+
+    /**
+     * Whether a snapshot is due according to {@link StoreOptions.Maintenance}: the log has grown by
+     * {@code snapshotBytes}, or it has grown at all and the last snapshot is older than {@code
+     * snapshotMillis}.
+     */
+    boolean isDue() {
         boolean old =
                 environment.clock().wallMillis() - lastAtMillis
                         >= options.maintenance().snapshotMillis();
-        long thresholdBytes = old ? 1 : options.maintenance().snapshotBytes();
-        if (!running && grownBytes >= thresholdBytes) {
-            run(outcome -> {});
-        }
+        return logBytesSince() >= (old ? 1 : options.maintenance().snapshotBytes());
     }
 
     void run(Consumer<String> done) {

@@ -95,7 +95,12 @@ public final class IndexedCellLog {
     }
 
     public void apply(Key key, Cell cell, Consumer<Reply> done) {
-        if (!log.isClosed()) {
+        if (log.isClosed()) {
+            return;
+        }
+        if (log.owesSync()) {
+            done.accept(new Reply.Refused(Reply.Reason.DISK_FULL, "the disk is full"));
+        } else {
             writer.apply(key, cell, done);
         }
     }

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /**
  * Keeps a small file up to date. Only one write is under way at a time; changes in the meantime are
- * written together afterwards. A failed write is repeated. If the disk is full, a write may use the
- * {@link DiskSpaceReserve}.
+ * written together afterwards. A failed write is repeated, until {@link StateFileFailures} ends the
+ * node. If the disk is full, a write may use the {@link DiskSpaceReserve}.
  */
 final class StateFileWriter {
 
@@ -21,6 +21,7 @@ final class StateFileWriter {
     private final NodeEnvironment environment;
     private final DiskSpaceReserve reserve;
     private final Destination file;
+    private final StateFileFailures failures;
 
     /** The function that returns the latest content for the file. */
     private final Supplier<byte[]> contents;
@@ -43,6 +44,7 @@ final class StateFileWriter {
         this.environment = environment;
         this.reserve = reserve;
         this.file = file;
+        this.failures = new StateFileFailures(environment);
         this.contents = contents;
     }
 
@@ -80,6 +82,7 @@ final class StateFileWriter {
                     return true;
                 },
                 written -> {
+                    failures.onWritten();
                     writing = false;
                     if (!waiting.isEmpty()) {
                         write();
@@ -87,6 +90,7 @@ final class StateFileWriter {
                     callbacks.forEach(Runnable::run);
                 },
                 failure -> {
+                    failures.onFailure(failure);
                     waiting.addAll(0, callbacks);
                     environment.scheduler().after(DELAY_MILLIS, this::write);
                 });

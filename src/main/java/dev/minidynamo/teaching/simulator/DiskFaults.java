@@ -18,6 +18,9 @@ public final class DiskFaults implements SimDisk.Faults {
     private long syncsLeft = -1;
     private boolean gaveAny;
 
+    /** Whether no file can be opened or created, because the folder was deleted. */
+    boolean folderDeleted;
+
     void failReads(long every) {
         failEveryRead = every;
     }
@@ -40,8 +43,15 @@ public final class DiskFaults implements SimDisk.Faults {
         return gaveAny;
     }
 
+    public boolean isFolderDeleted() {
+        return folderDeleted;
+    }
+
     @Override
     public @Nullable IOException before(Operation operation, String path, long ordinal) {
+        if (folderDeleted && (operation == Operation.OPEN || operation == Operation.CREATE)) {
+            return error("open", path);
+        }
         return switch (operation) {
             case READ ->
                     failEveryRead > 0 && ++reads % failEveryRead == 0 ? error("read", path) : null;

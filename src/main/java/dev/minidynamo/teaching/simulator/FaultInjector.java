@@ -15,10 +15,6 @@ public final class FaultInjector {
     /** Covers a few small records, so that most of a segment stays readable. */
     private static final int BLOCK = 256;
 
-    /** The files of a backup besides the segments of the log; see {@code docs/operating.md}. */
-    private static final List<String> BACKED_UP =
-            List.of("clock", "ring", "earlier", "kv/manifest", "kv/complete");
-
     private final SimCluster cluster;
     private final SimNetwork.Links links;
     private boolean healed;
@@ -45,6 +41,15 @@ public final class FaultInjector {
             case WIPE -> wipe(node, millis);
             case OLD_BACKUP -> restoreAfter(millis, node, node.copyOfDisk());
             case MANUAL_BACKUP -> restoreAfter(millis, node, backUpByTheManual(node));
+            case BACKUP_COPIED_OVER -> {
+                FolderCopy backup = FolderCopy.byTheManual(node);
+                restoreAfter(millis, node, () -> backup.copyOver(node));
+            }
+            case FORKED_FOLDER -> {
+                ClusterFork fork = new ClusterFork(cluster, (amount & 1) != 0);
+                restoreAfter(millis, node, () -> fork.run(a, (amount & 2) != 0).replace(node));
+            }
+            case FOLDER_DELETED -> node.deleteFolder();
             case OTHER_RING -> useFile(node, cluster.spec.otherConfig(a), millis);
             case WRONG_FILE -> useFile(node, cluster.spec.shrunkConfig(amount), millis);
             case LATE_START -> node.startLate();
@@ -133,22 +138,22 @@ public final class FaultInjector {
 
     private static SimDisk backUpByTheManual(SimNode node) {
         SimDisk copy = node.copyOfDisk();
-        copy.paths().stream()
-                .filter(path ->
-                        !BACKED_UP.contains(path)
-                                && !(path.startsWith("kv/") && path.endsWith(".seg")))
-                .forEach(copy::remove);
+        copy.paths().stream().filter(path -> !FolderCopy.isBackedUp(path)).forEach(copy::remove);
         return copy;
     }
 
     private void restoreAfter(long millis, SimNode node, SimDisk copy) {
+        restoreAfter(millis, node, () -> node.replaceDisk(copy));
+    }
+
+    private void restoreAfter(long millis, SimNode node, Runnable restore) {
         undoAfter(
                 millis,
                 () -> {
                     cluster.listener().destroyed(node);
                     cluster.trace.add(32, node.index, () -> node.id + " gets its old backup");
                     node.endFor(End.KILL, 200);
-                    node.replaceDisk(copy);
+                    restore.run();
                     cluster.listener().restored(node);
                 });
     }

@@ -107,7 +107,17 @@ public enum FaultKind {
      * Like {@link #OLD_BACKUP}, but the copy has only the files that the manual tells operators to
      * copy.
      */
-    MANUAL_BACKUP(FaultGroup.DISKS);
+    MANUAL_BACKUP(FaultGroup.DISKS),
+    /** Like {@link #MANUAL_BACKUP}, but the files that the backup lacks stay in the folder. */
+    BACKUP_COPIED_OVER(FaultGroup.DISKS),
+    /**
+     * Backups of all nodes run as a separate cluster. After {@code millis} milliseconds, the node
+     * gets its folder from there. Bit 0 of {@code amount} selects whole folders as backups, and bit
+     * 1 lets the separate cluster delete a key.
+     */
+    FORKED_FOLDER(FaultGroup.DISKS),
+    /** The folder is deleted while the process runs. The files that are open still work. */
+    FOLDER_DELETED(FaultGroup.DISKS);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

@@ -106,6 +106,16 @@ final class SimFileNameTable {
         durable.put(path, file);
     }
 
+    /** Replaces or adds a file and its directories, all of which are durable immediately. */
+    void copyIn(String path, SimFile file) {
+        for (String at = parent(path); !at.isEmpty(); at = parent(at)) {
+            directories.add(at);
+            unsyncedDirectories.remove(at);
+        }
+        remove(path);
+        put(path, file);
+    }
+
     void remove(String path) {
         live.remove(path);
         durable.remove(path);

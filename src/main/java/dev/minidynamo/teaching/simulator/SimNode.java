@@ -285,6 +285,9 @@ public final class SimNode {
         } else {
             disk.killProcess();
         }
+        if (faults.folderDeleted) {
+            loseDeletedFolder();
+        }
         cluster.listener().ended(this);
         cluster.network.processEnded(this);
         int before = starts;
@@ -340,6 +343,20 @@ public final class SimNode {
             file = cluster.newestFile();
             endFor(End.KILL, NEW_FILE_MILLIS);
         }
+    }
+
+    /** Deletes the folder. A running process keeps its open files until it ends. */
+    void deleteFolder() {
+        faults.folderDeleted = true;
+        if (process.ended()) {
+            loseDeletedFolder();
+        }
+    }
+
+    private void loseDeletedFolder() {
+        faults.folderDeleted = false;
+        cluster.listener().destroyed(this);
+        disk.lose();
     }
 
     /** Replaces the disk; the process must have ended. */

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,6 +158,44 @@ class FileDiskTest {
 
     private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRestoredStoreIsClosedToOthersButNotTheFilesOfTheUser(@TempDir Path restored)
+            throws IOException {
+        Files.createFile(Files.createDirectory(restored.resolve("kv")).resolve("0000000001.seg"));
+        Files.createFile(restored.resolve("clock"));
+        Files.createFile(restored.resolve("notes.txt"));
+        List<String> names = List.of("", "kv", "clock", "notes.txt");
+        for (String name : names) {
+            Files.setPosixFilePermissions(
+                    restored.resolve(name), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+
+        FileDisk.open(restored).close();
+
+        assertThat(names)
+                .extracting(name ->
+                        PosixFilePermissions.toString(
+                                Files.getPosixFilePermissions(restored.resolve(name))))
+                .containsExactly("rwxr-xr-x", "rwx------", "rw-------", "rwxr-xr-x");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "open files cannot be deleted")
+    void nothingIsSyncedOrCreatedInAFolderThatWasReplaced(@TempDir Path folder) throws IOException {
+        try (FileDisk replaced = FileDisk.open(folder);
+                DiskFile log = replaced.open("log")) {
+            Files.delete(folder.resolve("log"));
+            assertThatThrownBy(log::sync).hasMessageContaining("was deleted");
+
+            Files.delete(folder.resolve("lock"));
+            assertThatThrownBy(() -> replaced.open("clock")).hasMessageContaining("was deleted");
+            Files.createFile(folder.resolve("lock"));
+            assertThatThrownBy(() -> replaced.open("clock")).hasMessageContaining("replaced");
+            assertThat(folder.resolve("clock")).doesNotExist();
+        }
     }
 
     @Test

@@ -47,7 +47,8 @@ class ScriptedFaultsTest {
         assertThat(script.put(left.getFirst(), key, 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.run(SimNodeOptions.HINT_AGE_MILLIS + 1_000); // No age ends what may be a last copy.
-        script.restartAlone(left, 3, 2, 2);
+        NodeId[] removed = dead.stream().map(SimClusterSpec::id).toArray(NodeId[]::new);
+        assertThat(script.change(left.getFirst(), ring -> ring.without(removed))).isEmpty();
         script.run(15_000);
         assertThat(script.get(left.get(1), key, 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.Value.class);
@@ -92,7 +93,7 @@ class ScriptedFaultsTest {
                 .isInstanceOf(WriteOutcome.Written.class);
         script.run(6_000);
         script.node(owner).endFor(SimNode.End.KILL, 100_000_000);
-        script.restartAlone(List.of(holder), 1, 1, 1);
+        assertThat(script.change(holder, ring -> ring.without(SimClusterSpec.id(owner)))).isEmpty();
         assertThat(script.runUntil(() -> holdsNoHints(script.node(holder)), 20_000)).isTrue();
         script.node(holder).endFor(SimNode.End.POWER_LOSS, 100);
         script.run(15_000);

@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
@@ -177,7 +178,10 @@ public final class InvariantMonitor implements SimClusterListener {
     @Override
     public void givesUp(SimNode node, String why) {
         InvariantViolation.check(
-                node.faults.hasInjectedAny() || isLost(node),
+                node.faults.hasInjectedAny()
+                        || isLost(node)
+                        || (why.startsWith(FolderHistoryCheck.REFUSED)
+                                && 2 * disksLost() > cluster.members().size()),
                 "P9",
                 () -> node.id + " stops, though its disk gave no error: " + why);
     }

@@ -5,7 +5,6 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -38,7 +37,7 @@ final class SnapshotWitnessTracker {
     }
 
     void restored(SimNode node) {
-        if (PlanQueries.has(cluster.plan, FaultKind.OLD_BACKUP, node)) {
+        if (PlanQueries.restoresSnapshot(cluster.plan, node)) {
             BitSet running = new BitSet();
             cluster.nodes.forEach(peer -> running.set(peer.index, peer.node() != null));
             witnesses.put(node.index, running);

@@ -57,6 +57,7 @@ public final class MutantCatalog {
         RepairMutants.addTo(all);
         ClockMutants.addTo(all);
         RestartMutants.addTo(all);
+        FolderMutants.addTo(all);
         return all;
     }
 

@@ -86,6 +86,7 @@ public final class SiblingSimulation {
 
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
+        new FolderOperator(cluster, injector).start();
         runFor(200);
         for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> take(step));

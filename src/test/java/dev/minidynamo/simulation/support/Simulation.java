@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
 import dev.minidynamo.simulation.invariants.ConvergenceChecker;
+import dev.minidynamo.simulation.invariants.HealthChecker;
 import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
@@ -118,6 +119,8 @@ public final class Simulation {
 
     private void runPhases() {
         cluster.nodes.forEach(SimNode::boot);
+        new FolderOperator(cluster, injector).start();
+        new HealthChecker(cluster).start();
         runFor(200);
         for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> perform(step));

@@ -15,7 +15,17 @@ public final class PlanQueries {
 
     /** The faults that replace the folder of a node. */
     public static final Set<FaultKind> LOST_FOLDERS =
-            Set.of(FaultKind.WIPE, FaultKind.OLD_BACKUP, FaultKind.MANUAL_BACKUP);
+            Set.of(
+                    FaultKind.WIPE,
+                    FaultKind.OLD_BACKUP,
+                    FaultKind.MANUAL_BACKUP,
+                    FaultKind.BACKUP_COPIED_OVER,
+                    FaultKind.FORKED_FOLDER,
+                    FaultKind.FOLDER_DELETED);
+
+    /** The faults after which a folder has old data and a {@code node.json}. */
+    private static final Set<FaultKind> SNAPSHOTS =
+            Set.of(FaultKind.OLD_BACKUP, FaultKind.BACKUP_COPIED_OVER, FaultKind.FORKED_FOLDER);
 
     private PlanQueries() {}
 
@@ -38,6 +48,11 @@ public final class PlanQueries {
 
     public static boolean has(SimulationPlan plan, FaultKind kind, SimNode node) {
         return faults(plan).anyMatch(fault -> fault.kind() == kind && fault.node() == node.index);
+    }
+
+    /** Whether a node gets an old folder that looks like the one after a crash. */
+    public static boolean restoresSnapshot(SimulationPlan plan, SimNode node) {
+        return SNAPSHOTS.stream().anyMatch(kind -> has(plan, kind, node));
     }
 
     public static boolean hasSlowDiskThroughout(SimulationPlan plan, SimNode node) {
@@ -69,7 +84,7 @@ public final class PlanQueries {
                                 Collectors.groupingBy(
                                         PlanStep.Fault::atMillis, Collectors.counting()));
         return lostFolders(plan) >= plan.spec().w()
-                || (has(plan, FaultKind.OLD_BACKUP)
+                || (SNAPSHOTS.stream().anyMatch(kind -> has(plan, kind))
                         && killedAt.containsValue((long) plan.spec().nodes()));
     }
 

@@ -48,6 +48,12 @@ public final class DiskSpaceReserve {
     private boolean stopped;
 
     /**
+     * How much of the reserve is still there, as the file or as free space, at the last check.
+     * Other programs can take the space that the file has freed. Written on the worker.
+     */
+    private volatile long leftBytes;
+
+    /**
      * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
      * is created after {@link #start}.
      */
@@ -56,6 +62,7 @@ public final class DiskSpaceReserve {
         this.options = options;
         this.disk = environment.disk();
         this.path = options.directory() + "/reserve";
+        this.leftBytes = options.reserveBytes();
     }
 
     // ---- on the event loop
@@ -76,13 +83,14 @@ public final class DiskSpaceReserve {
     }
 
     /**
-     * Whether a compaction may go on to copy so many bytes. If they do not fit into the reserve, it
-     * would free nothing, and would take the space that deletes and the ends of hints need.
+     * Whether a compaction may go on to copy so many bytes. If they do not fit into the rest of the
+     * reserve, it would free nothing, and would take the space that deletes and the ends of hints
+     * need.
      */
     public boolean mayCopy(long bytes) {
         return !spaceShort
                 || options.reserveBytes() == 0
-                || bytes <= options.reserveBytes() - 2 * smallFilesBytes();
+                || bytes <= leftBytes - 2 * smallFilesBytes();
     }
 
     private long smallFilesBytes() {
@@ -172,7 +180,9 @@ public final class DiskSpaceReserve {
     private boolean restore(boolean wasFull) throws IOException {
         long room = options.segmentBytes() / 16;
         long missing = isComplete() ? 0 : options.reserveBytes();
-        if (disk.usableBytes() < missing + room || (missing > 0 && !tryFill(path, missing))) {
+        long usable = disk.usableBytes();
+        leftBytes = options.reserveBytes() - Math.max(0, missing - usable);
+        if (usable < missing + room || (missing > 0 && !tryFill(path, missing))) {
             return false;
         }
         boolean hasRoom = !wasFull || tryFill(path + ".tmp", room);

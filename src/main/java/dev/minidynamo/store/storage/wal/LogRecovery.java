@@ -220,11 +220,11 @@ final class LogRecovery {
                         ? request.durable()
                         : manifest.header(manifest.last()).start();
         UnsyncedTail unsynced =
-                options.sync() instanceof SyncMode.Interval
-                        ? UnsyncedTail.read(active, known.offset(), end.offset())
-                        : new UnsyncedTail();
-        syncAgain(active, known.offset(), unsynced);
-        LogPosition durable = unsynced.bytes() == 0 ? end : known;
+                options.sync() instanceof SyncMode.Os
+                        ? new UnsyncedTail()
+                        : UnsyncedTail.read(active, known.offset(), end.offset());
+        boolean synced = syncAgain(active, known.offset(), unsynced);
+        LogPosition durable = synced || known.offset() >= end.offset() ? end : known;
         RecoveryResult recovery = new RecoveryResult(records, bytes, torn, damage, notes);
         return new RecoveredLog(
                 manifest, readers, active, end, durable, unsynced, allocated, recovery);
@@ -233,23 +233,26 @@ final class LogRecovery {
     /**
      * Writes the last records again and syncs them. If the disk is too full for this, deletes the
      * {@link DiskSpaceReserve} and tries again. If the sync still fails, {@code unsynced} keeps its
-     * records for the next one.
+     * records for the next one, and the result is false.
      */
-    private void syncAgain(DiskFile active, long from, UnsyncedTail unsynced) throws IOException {
+    private boolean syncAgain(DiskFile active, long from, UnsyncedTail unsynced)
+            throws IOException {
         boolean diskFull = false;
         try {
             writeAgain(active, from, end.offset(), FileChunk.STEP);
         } catch (DiskFullException full) {
             diskFull = true; // What the last process wrote has its space, and can still be synced.
         }
+        boolean synced = true;
         try {
             unsynced.sync(active);
         } catch (DiskFullException full) {
-            diskFull = true;
+            synced = false;
         }
-        if (diskFull && reserve.release()) {
-            syncAgain(active, from, unsynced);
+        if ((diskFull || !synced) && reserve.release()) {
+            return syncAgain(active, from, unsynced) || synced;
         }
+        return synced;
     }
 
     /**

@@ -111,7 +111,17 @@ public final class SegmentedLog {
     public void start() {
         if (options.sync() instanceof SyncMode.Interval interval) {
             syncTimer = environment.scheduler().every(interval.millis(), this::syncNow);
+        } else if (owesSync()) {
+            syncTimer = environment.scheduler().every(SYNC_RETRY_MILLIS, this::syncNow);
         }
+    }
+
+    /**
+     * Whether every record should be synced, but the full disk has refused this for those that were
+     * found at the start. Nothing may be acknowledged on their account.
+     */
+    public boolean owesSync() {
+        return options.sync() instanceof SyncMode.Always && !isSynced();
     }
 
     public RecoveryResult recovery() {

@@ -51,19 +51,27 @@ final class UnsyncedTail {
 
     /**
      * Copies the records that the last process may have left unsynced, at most the last {@link
-     * #MAX_BYTES}. Copies nothing if a page cannot be read, because zeros would then be written
-     * over it.
+     * #MAX_BYTES}. Leaves out the pages that cannot be read, because zeros would then be written
+     * over them.
      */
     static UnsyncedTail read(DiskFile file, long from, long to) {
         UnsyncedTail tail = new UnsyncedTail();
-        if (from < to) {
-            FileChunk records = FileChunk.read(file, Math.max(from, to - MAX_BYTES), to);
-            if (records.whole()) {
-                tail.newest = new Batch(records.start(), records.bytes(), null);
-                tail.bytes = records.bytes().length;
+        long start = Math.max(from, to - MAX_BYTES);
+        if (start < to && !tail.addIfReadable(file, start, to)) {
+            for (long at = start; at < to; at += FileChunk.PAGE) {
+                tail.addIfReadable(file, at, Math.min(to, at + FileChunk.PAGE));
             }
         }
         return tail;
+    }
+
+    private boolean addIfReadable(DiskFile file, long from, long to) {
+        FileChunk records = FileChunk.read(file, from, to);
+        if (records.whole()) {
+            newest = new Batch(from, records.bytes(), newest);
+            bytes += to - from;
+        }
+        return records.whole();
     }
 
     long bytes() {

@@ -1,8 +1,11 @@
 package dev.minidynamo.teaching.simulator.generator;
 
+import static dev.minidynamo.teaching.simulator.FaultKind.BACKUP_COPIED_OVER;
 import static dev.minidynamo.teaching.simulator.FaultKind.COMPACT;
 import static dev.minidynamo.teaching.simulator.FaultKind.CUT;
 import static dev.minidynamo.teaching.simulator.FaultKind.DUPLICATE;
+import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
+import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.ISOLATE;
 import static dev.minidynamo.teaching.simulator.FaultKind.KILL;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
@@ -35,7 +38,7 @@ import java.util.function.Predicate;
 
 /**
  * Generates the plans in which an operator acts. The operator chooses any N, R and W, starts nodes
- * in any order and with long delays, and does one of the things in {@link Action}.
+ * in any order and with long delays, and does one of the things in {@link Action} or {@link Habit}.
  *
  * <p>Unlike other plans, these may destroy W disks and more. Their requests are then sloppy,
  * because P5 does not hold.
@@ -72,6 +75,18 @@ public final class OperatorPlanGenerator {
         RESTORE_BESIDE_EMPTY_FOLDERS
     }
 
+    /** What operators do with folders and files although the manual does not say so. */
+    private enum Habit {
+        /** Restores a node from a copy of the cluster that has run by itself. */
+        RESTORE_FROM_FORK,
+        /** Copies a backup over a folder without emptying it. */
+        COPY_BACKUP_OVER,
+        /** Stops all nodes, and for a while starts only some, with a file that lists only them. */
+        SHRINK_FILE_AFTER_STOP,
+        /** Deletes the folder of a running node. */
+        DELETE_FOLDER
+    }
+
     private final SimRandom random;
     private final Set<FaultKind> faultKinds;
     private final List<PlanStep> steps = new ArrayList<>();
@@ -98,19 +113,37 @@ public final class OperatorPlanGenerator {
     /** Generates a plan without the faults that {@code faultKinds} lacks. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, faultKinds);
+        // After two rounds of actions come as many seeds with habits as one round has.
+        boolean habit = (seed - FIRST_SEED) / Action.values().length % 3 == 2;
         SimClusterSpec spec =
-                switch (Action.values()[(int) (seed % Action.values().length)]) {
-                    case START -> generator.start();
-                    case GROW -> generator.grow();
-                    case REPLACE_DISK_DURING_JOIN -> generator.replaceDiskDuringJoin();
-                    case USE_WRONG_FILE -> generator.useWrongFile();
-                    case RESTART_BESIDE_DEAD_NODE -> generator.restartBesideDeadNode();
-                    case RESTORE_BESIDE_CUT_OFF_NODE -> generator.restoreBesideCutOffNode();
-                    case RESTORE_BESIDE_CURRENT_FOLDERS -> generator.restoreBesideCurrentFolders();
-                    case RESTORE_BESIDE_EMPTY_FOLDERS -> generator.restoreBesideEmptyFolders();
-                };
+                habit
+                        ? generator.generate(Habit.values()[(int) (seed % Habit.values().length)])
+                        : generator.generate(
+                                Action.values()[(int) (seed % Action.values().length)]);
         generator.steps.sort(Comparator.comparingLong(PlanStep::atMillis));
         return new SimulationPlan(seed, spec, generator.steps);
+    }
+
+    private SimClusterSpec generate(Action action) {
+        return switch (action) {
+            case START -> start();
+            case GROW -> grow();
+            case REPLACE_DISK_DURING_JOIN -> replaceDiskDuringJoin();
+            case USE_WRONG_FILE -> useWrongFile();
+            case RESTART_BESIDE_DEAD_NODE -> restartBesideDeadNode();
+            case RESTORE_BESIDE_CUT_OFF_NODE -> restoreBesideCutOffNode();
+            case RESTORE_BESIDE_CURRENT_FOLDERS -> restoreBesideCurrentFolders();
+            case RESTORE_BESIDE_EMPTY_FOLDERS -> restoreBesideEmptyFolders();
+        };
+    }
+
+    private SimClusterSpec generate(Habit habit) {
+        return switch (habit) {
+            case RESTORE_FROM_FORK -> restoreLate(FORKED_FOLDER, 2 * MAX_DELAY_MILLIS / 3);
+            case COPY_BACKUP_OVER -> restoreLate(BACKUP_COPIED_OVER, 1_000);
+            case SHRINK_FILE_AFTER_STOP -> shrinkFileAfterStop();
+            case DELETE_FOLDER -> deleteFolder();
+        };
     }
 
     // ---- the actions
@@ -283,6 +316,46 @@ public final class OperatorPlanGenerator {
         }
         restartAll(at - 1);
         strictHolds = false;
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    // ---- the habits
+
+    private SimClusterSpec restoreLate(FaultKind kind, long minAgeMillis) {
+        long copied = SETTLED_MILLIS + delay();
+        long at = copied + minAgeMillis + random.nextInt(MAX_DELAY_MILLIS);
+        fault(copied, kind, random.nextInt(nodes), 0, at - copied, random.nextInt(4));
+        if (random.nextInt(2) == 0) {
+            restartAll(at - 1);
+            strictHolds = false; // Nobody remembers that the node had more data (P13).
+        }
+        strictHolds &= w > 1;
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    /** The file lacks N nodes, and so may lack all owners of a key. */
+    private SimClusterSpec shrinkFileAfterStop() {
+        n = Math.min(n, 3);
+        r = Math.min(r, n);
+        w = Math.min(w, n);
+        nodes = Math.max(3, 2 * n + random.nextInt(2));
+        int listed = nodes - n;
+        long at = SETTLED_MILLIS + random.nextInt(8_000);
+        long millis = 5_000 + delay();
+        for (int node = 0; node < nodes; node++) {
+            if (node < listed) {
+                fault(at, WRONG_FILE, node, 0, millis, (1L << listed) - 1);
+            } else {
+                fault(at, KILL, node, 0, millis, 0);
+            }
+        }
+        return finish(at, at + millis + 5_000);
+    }
+
+    private SimClusterSpec deleteFolder() {
+        long at = SETTLED_MILLIS + delay();
+        fault(at, FOLDER_DELETED, random.nextInt(nodes), 0, 0, 0);
+        strictHolds = w > 1;
         return finish(at, at + MAX_DELAY_MILLIS);
     }
 

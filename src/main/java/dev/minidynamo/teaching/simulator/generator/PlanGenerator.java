@@ -1,6 +1,9 @@
 package dev.minidynamo.teaching.simulator.generator;
 
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
+import static dev.minidynamo.teaching.simulator.FaultKind.BACKUP_COPIED_OVER;
+import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
+import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
 import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
 import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
@@ -45,7 +48,15 @@ public final class PlanGenerator {
     /** Faults that are never drawn at random, but only added on purpose. */
     private static final Set<FaultKind> ADDED =
             EnumSet.of(
-                    FILLED_BY_HINTS, LATE_MESSAGE, LATE_JOB, LATE_START, WRONG_FILE, MANUAL_BACKUP);
+                    FILLED_BY_HINTS,
+                    LATE_MESSAGE,
+                    LATE_JOB,
+                    LATE_START,
+                    WRONG_FILE,
+                    MANUAL_BACKUP,
+                    BACKUP_COPIED_OVER,
+                    FORKED_FOLDER,
+                    FOLDER_DELETED);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 

@@ -1,0 +1,22 @@
+package dev.minidynamo.store;
+
+/**
+ * A lasting failure of a node, which its log and its health report.
+ *
+ * @param subject what fails, such as {@code disk space}; a node has one problem for each subject
+ * @param text sentences for the operator. The first may begin in lower case, with a file name.
+ */
+public record NodeProblem(String subject, String text) {
+
+    /** The subject if the folders of two members have different histories. */
+    public static final String FOLDER = "folder history";
+
+    /** The subject if {@code nodes.json} is refused. */
+    public static final String NODES_FILE = "nodes.json";
+
+    /** The subject if a change of the ring that needs no command is refused again and again. */
+    public static final String RING_CHANGE = "ring change";
+
+    /** The subject if a write to the disk does not end. */
+    public static final String DISK_HANGS = "disk speed";
+}

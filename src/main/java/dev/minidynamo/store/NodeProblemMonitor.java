@@ -1,0 +1,219 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.RingChangeCoordinator;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Finds the failures of a node that last. The parts of a node repeat what has failed, and most
+ * failures pass by themselves. One that does not is logged once, and is a {@link NodeProblem} for
+ * as long as it lasts.
+ */
+public final class NodeProblemMonitor {
+
+    /** For a state that needs the operator, but that also occurs briefly after a start. */
+    private static final long SHORT_MILLIS = 3_000;
+
+    /** Longer than a node waits for silent peers, and than a restart of a peer takes. */
+    private static final long LONG_MILLIS = 15_000;
+
+    private final NodeId self;
+    private final Ring ring;
+    private final WalStore store;
+    private final AntiEntropyScheduler antiEntropy;
+    private final FailureDetector failureDetector;
+    private final TimestampGuard timestampGuard;
+    private final RingChangeCoordinator ringChanges;
+    private final Clock clock;
+
+    private final List<Consumer<NodeProblem>> beginListeners = new ArrayList<>();
+    private final List<Consumer<NodeProblem>> endListeners = new ArrayList<>();
+
+    /** The failures at the last check, by subject. */
+    private Map<String, Failure> failures = new LinkedHashMap<>();
+
+    /** The failures at the check before the last one, by subject. */
+    private Map<String, Failure> earlier = new LinkedHashMap<>();
+
+    /**
+     * @param progress a number that changes whenever the work advances
+     * @param sinceMillis the time since which the failure has been seen without progress
+     */
+    private record Failure(NodeProblem problem, long progress, long sinceMillis, boolean lasts) {}
+
+    NodeProblemMonitor(
+            NodeId self,
+            Ring ring,
+            WalStore store,
+            AntiEntropyScheduler antiEntropy,
+            FailureDetector failureDetector,
+            TimestampGuard timestampGuard,
+            RingChangeCoordinator ringChanges,
+            Clock clock) {
+        this.self = self;
+        this.ring = ring;
+        this.store = store;
+        this.antiEntropy = antiEntropy;
+        this.failureDetector = failureDetector;
+        this.timestampGuard = timestampGuard;
+        this.ringChanges = ringChanges;
+        this.clock = clock;
+    }
+
+    /** Calls {@code began} once when a problem is found, and {@code ended} when it is over. */
+    public void listen(Consumer<NodeProblem> began, Consumer<NodeProblem> ended) {
+        beginListeners.add(began);
+        endListeners.add(ended);
+    }
+
+    /** Returns the problems at the last check; causes come before their effects. */
+    public List<NodeProblem> problems() {
+        return failures.values().stream().filter(Failure::lasts).map(Failure::problem).toList();
+    }
+
+    /** Looks at all parts; called about once a second. */
+    void check(StoreStatus storage, HintStatus hints, AntiEntropyStatus repair) {
+        earlier = failures;
+        failures = new LinkedHashMap<>();
+        checkStorage(storage);
+        checkRing();
+        checkCatchUp(repair);
+        checkPeers(hints);
+        notifyOfNew(earlier, failures, endListeners);
+        notifyOfNew(failures, earlier, beginListeners);
+    }
+
+    private static void notifyOfNew(
+            Map<String, Failure> these,
+            Map<String, Failure> others,
+            List<Consumer<NodeProblem>> listeners) {
+        these.forEach((subject, failure) -> {
+            Failure other = others.get(subject);
+            if (failure.lasts && (other == null || !other.lasts)) {
+                listeners.forEach(listener -> listener.accept(failure.problem));
+            }
+        });
+    }
+
+    private void checkStorage(StoreStatus storage) {
+        if (storage.isMemoryShort()) {
+            add("memory", 0, "The memory for keys is nearly full; increase the setting heap.");
+        }
+        String snapshot = store.snapshotFailure();
+        if (storage.log().spaceShort()) {
+            add("disk space", 0, "The disk is full, so writes are refused.");
+        } else if (!snapshot.isEmpty()) {
+            add("snapshot", LONG_MILLIS, "The snapshot of the index fails (" + snapshot + ").");
+        }
+        if (store.writingNanos() > SHORT_MILLIS * Clock.NANOS_PER_MILLI) {
+            add(NodeProblem.DISK_HANGS, SHORT_MILLIS, "The disk does not finish a write.");
+        }
+        add(NodeProblem.FOLDER, SHORT_MILLIS, antiEntropy.folderProblem());
+        String wrongClock = timestampGuard.refusal();
+        if (wrongClock != null) {
+            add("clock", SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");
+        }
+    }
+
+    private void checkRing() {
+        add(NodeProblem.NODES_FILE, 0, ringChanges.fileRefusal());
+        String objection = ringChanges.objection();
+        if (!objection.isEmpty()) { // It names how much is left, so it changes with any progress.
+            String text = "The ring cannot change: " + objection + ".";
+            add(NodeProblem.RING_CHANGE, LONG_MILLIS, objection.hashCode(), text);
+        }
+        ClusterConfig config = ring.members().config();
+        long up = ring.nodes().stream().filter(failureDetector::isUp).count();
+        int needed = Math.max(config.r(), config.w());
+        if (!ring.contains(self)) {
+            String why = ringChanges.objectionToJoin();
+            String text = "This node is not a member of the ring" + (why.isEmpty() ? "" : ": ");
+            add("membership", LONG_MILLIS, text + why + ".");
+        } else if (up < needed) {
+            String text = "This node reaches " + up + " of the " + needed + " nodes of a quorum.";
+            add("quorum", LONG_MILLIS, text);
+        }
+    }
+
+    private void checkCatchUp(AntiEntropyStatus repair) {
+        if (!ring.contains(self)) {
+            return;
+        }
+        if (!repair.synchronised() || repair.partitionsToSynchronise() > 0) {
+            add(
+                    "catching up",
+                    LONG_MILLIS,
+                    repair.partitionsToSynchronise() + repair.buriedAsReaped(),
+                    "This node makes no progress in catching up, and refuses "
+                            + (repair.synchronised() ? "some reads" : "reads")
+                            + (repair.waitsFor().isEmpty() ? "" : "; it needs " + repair.waitsFor())
+                            + ".");
+        } else if (repair.strays() > 0) {
+            add(
+                    "handover",
+                    LONG_MILLIS + repair.intervalMillis(),
+                    repair.straysHandedOver(),
+                    "Copies that this node no longer owns cannot be handed over to their owners.");
+        }
+    }
+
+    /** A peer that is down is no failure of this node, as long as a quorum is left. */
+    private void checkPeers(HintStatus hints) {
+        for (NodeId peer : ring.peersOf(self)) {
+            String failure = antiEntropy.failureWith(peer);
+            long theirRing = failureDetector.peer(peer).ringFingerprint();
+            if (isUp(peer) && theirRing != 0 && theirRing != ring.fingerprint()) {
+                add("ring of " + peer, LONG_MILLIS, "The ring of " + peer + " stays different.");
+            } else if (!failure.isEmpty()) {
+                String text = "Anti-entropy with " + peer + " fails (" + failure + ").";
+                add("anti-entropy with " + peer, LONG_MILLIS, text);
+            }
+        }
+        for (HintStatus.Target target : hints.targets()) {
+            NodeId peer = target.target();
+            String why = target.lastProblem();
+            if (target.count() > 0 && !why.isEmpty() && isUp(peer) && !hints.paused()) {
+                String text = "Hints cannot be delivered to " + peer + " (" + why + ").";
+                add("hints for " + peer, LONG_MILLIS, target.delivered(), text);
+            }
+        }
+    }
+
+    private boolean isUp(NodeId peer) {
+        return failureDetector.liveness(peer) == Liveness.UP;
+    }
+
+    private void add(String subject, long patienceMillis, String text) {
+        add(subject, patienceMillis, 0, text);
+    }
+
+    /**
+     * Records a failure, unless the text is empty. It becomes a problem once {@code progress} has
+     * been the same for {@code patienceMillis}.
+     */
+    private void add(String subject, long patienceMillis, long progress, String text) {
+        if (text.isEmpty()) {
+            return;
+        }
+        long now = clock.monotonicMillis();
+        Failure before = earlier.get(subject);
+        long since = before != null && before.progress == progress ? before.sinceMillis : now;
+        boolean lasts = now - since >= patienceMillis;
+        failures.put(subject, new Failure(new NodeProblem(subject, text), progress, since, lasts));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.minidynamo.teaching.simulator;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Files that an operator has copied from the data folder of a node, by their paths. */
+public record FolderCopy(Map<String, byte[]> files) {
+
+    /** The files of a backup besides the segments of the log; see {@code docs/operating.md}. */
+    private static final List<String> BACKED_UP =
+            List.of("clock", "ring", "earlier", "kv/manifest", "kv/complete");
+
+    public static FolderCopy whole(SimNode node) {
+        Map<String, byte[]> files = new TreeMap<>();
+        node.disk().paths().forEach(path -> files.put(path, node.disk().file(path).bytes()));
+        return new FolderCopy(files);
+    }
+
+    /** Copies the files that the section "Backup" of the manual names. */
+    public static FolderCopy byTheManual(SimNode node) {
+        FolderCopy copy = whole(node);
+        node.disk().paths().stream().filter(path -> !isBackedUp(path)).forEach(copy.files::remove);
+        return copy;
+    }
+
+    static boolean isBackedUp(String path) {
+        return BACKED_UP.contains(path) || (path.startsWith("kv/") && path.endsWith(".seg"));
+    }
+
+    /** Replaces the folder of a node that does not run. */
+    public void replace(SimNode node) {
+        node.disk().lose();
+        copyOver(node);
+    }
+
+    /** Overwrites files of the same names and leaves the others, as {@code cp -r} does. */
+    public void copyOver(SimNode node) {
+        files.forEach(
+                (path, bytes) -> node.disk().directory.copyIn(path, SimFile.of(bytes.clone())));
+    }
+}

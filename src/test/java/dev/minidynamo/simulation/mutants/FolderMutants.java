@@ -1,0 +1,82 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+
+import java.util.List;
+
+/** Bugs that show when operators replace or delete folders. */
+final class FolderMutants {
+
+    private FolderMutants() {}
+
+    static void addTo(List<Mutant> all) {
+        all.add(
+                new Mutant(
+                        "a node drops its old values on the word of one member",
+                        MutantSeams.assembly(BelievingAnyMember::new),
+                        FaultKind.FORKED_FOLDER));
+        all.add(
+                new Mutant(
+                        "a node whose folder is deleted goes on in silence",
+                        MutantSeams.ports(FolderMutants::neverEnding),
+                        FaultKind.FOLDER_DELETED));
+    }
+
+    private static NodeEnvironment neverEnding(NodeEnvironment p) {
+        return new NodeEnvironment(
+                p.clock(),
+                p.scheduler(),
+                p.disk(),
+                p.logWorker(),
+                p.hintWorker(),
+                p.backgroundWorker(),
+                p.readWorker(),
+                p.random(),
+                p.remote(),
+                _ -> {},
+                p.progress());
+    }
+
+    private static final class BelievingAnyMember extends SimNodeFactory.Production {
+
+        BelievingAnyMember(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
+        }
+
+        @Override
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
+            return new AntiEntropyScheduler(
+                    self,
+                    ring,
+                    store,
+                    hints::all,
+                    transport,
+                    failureDetector,
+                    environment,
+                    options.antiEntropy()) {
+                @Override
+                public void observeHorizon(NodeId member, Horizon reported) {
+                    super.observeHorizon(member, reported);
+                    store.horizon().believe();
+                }
+            };
+        }
+    }
+}
