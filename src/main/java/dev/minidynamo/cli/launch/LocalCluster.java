@@ -140,6 +140,7 @@ final class LocalCluster implements NewNodePlanner {
                     "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
                             .formatted(folders(settings).root().toAbsolutePath(), nodes));
         }
+        folders(settings).requireNoDataLeftOut(last, file);
         return last.ofFiles() ? file : folders(settings).members(last, file);
     }
 

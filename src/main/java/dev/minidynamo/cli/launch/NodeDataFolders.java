@@ -4,6 +4,7 @@ import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.membership.NodesFileRingChange;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
@@ -49,6 +50,24 @@ record NodeDataFolders(Path root) {
                 CommandException.UNAVAILABLE,
                 "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
                         .formatted(root.toAbsolutePath(), program.pid()));
+    }
+
+    /**
+     * Fails if the nodes would refuse a file because it lacks members, and these have their folders
+     * here. They would not be started, so many keys could not be read.
+     */
+    void requireNoDataLeftOut(Membership last, ClusterConfig file) {
+        List<NodeId> leftOut =
+                last.config().ids().stream()
+                        .filter(node -> !file.ids().contains(node) && Files.exists(of(node)))
+                        .toList();
+        String refusal = new NodesFileRingChange(file).refusal(last, Set.of(), _ -> false);
+        if (!leftOut.isEmpty() && !refusal.isEmpty()) {
+            throw new CommandException(
+                    "nodes.json lacks the nodes %s, which hold data in %s. List all %d nodes in it. To have fewer, remove nodes while the cluster runs."
+                            .formatted(
+                                    leftOut, root.toAbsolutePath(), last.config().nodes().size()));
+        }
     }
 
     /** Returns the folders in {@link #root}, which may not exist. */

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -59,6 +60,19 @@ class NodeDataFoldersTest {
         Files.writeString(Files.createDirectory(root.resolve("other")).resolve("ring"), "a band");
         assertThat(folders.newestRing("demo")).isEqualTo(THREE.without(new NodeId("n2")));
         assertThat(folders.newestRing("test")).isNull();
+    }
+
+    @Test
+    void aFileThatLacksAllOwnersOfSomeKeysIsRefusedWhileTheirFoldersExist() throws IOException {
+        Membership last = Membership.of(cluster("n1", "n2", "n3")).agreed();
+        ClusterConfig smaller = cluster("n1", "n2");
+        folders.requireNoDataLeftOut(last, smaller);
+
+        write("n3", last);
+        folders.requireNoDataLeftOut(last, last.config());
+        folders.requireNoDataLeftOut(THREE, smaller); // n3 has joined, so no file removes it.
+        assertThatThrownBy(() -> folders.requireNoDataLeftOut(last, smaller))
+                .hasMessageStartingWith("nodes.json lacks the nodes [n3]");
     }
 
     private static ClusterConfig at(int firstPort, int r, int w) {
