@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
@@ -39,6 +40,13 @@ public record ClusterSnapshot(
         List<NodeSnapshot> nodes,
         List<Link> links,
         ClusterCopies copies) {
+
+    private static final Set<String> UNSEEN_PROBLEMS =
+            Set.of(
+                    NodeProblem.FOLDER,
+                    NodeProblem.NODES_FILE,
+                    NodeProblem.RING_CHANGE,
+                    NodeProblem.DISK_HANGS);
 
     /** Creates a snapshot that knows nothing about copies. */
     public ClusterSnapshot(long atMillis, Ring ring, List<NodeSnapshot> nodes, List<Link> links) {
@@ -123,6 +131,19 @@ public record ClusterSnapshot(
                 .filter(keeper -> keeper.report().hintsFor(node) > 0)
                 .map(NodeSnapshot::id)
                 .toList();
+    }
+
+    /**
+     * Returns the first problem that a running node reports and that the page cannot see by itself,
+     * as sentences that name the node.
+     */
+    public Optional<String> reportedProblem() {
+        return running()
+                .flatMap(node ->
+                        node.report().problems().stream()
+                                .filter(problem -> UNSEEN_PROBLEMS.contains(problem.subject()))
+                                .map(problem -> node.id() + " reports: " + problem.text()))
+                .findFirst();
     }
 
     public List<String> shortOfMemory() {

@@ -20,6 +20,11 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private static final long JUST_RESTARTED_MILLIS = 30_000;
 
     String text() {
+        return describeState()
+                + snapshot.reportedProblem().map(problem -> " " + problem).orElse("");
+    }
+
+    private String describeState() {
         List<String> faults = faults(ClusterHeadline::describeWithSides);
         String hints = hints();
         if (faults.isEmpty() && hints.isEmpty()) {

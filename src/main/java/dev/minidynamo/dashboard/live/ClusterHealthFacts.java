@@ -32,6 +32,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                         && snapshot.links().isEmpty()
                         && snapshot.hints() == 0
                         && snapshot.shortOfMemory().isEmpty()
+                        && snapshot.reportedProblem().isEmpty()
                         && snapshot.onAnotherRing().isEmpty()
                         && snapshot.spare() >= snapshot.spareAfterCatchUp();
         return healthy ? "ok" : "degraded";

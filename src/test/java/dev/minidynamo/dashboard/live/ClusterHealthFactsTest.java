@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,14 @@ class ClusterHealthFactsTest {
                         "n2",
                         Map.of("store", Map.of("indexBytes", 9, "indexBytesMost", 10)));
         assertThat(sentence(all)).contains("writes OK (W=2) · n2 almost out of memory for keys");
+        assertThat(new ClusterHealthFacts(all).level()).isEqualTo("degraded");
+    }
+
+    @Test
+    void aFolderThatANodeRefusesIsInTheHeadline() {
+        NodeProblem problem = new NodeProblem(NodeProblem.FOLDER, "This node refuses n1.");
+        ClusterSnapshot all = told(healthy(3), "n2", Map.of("problems", List.of(problem)));
+        assertThat(new ClusterHeadline(all).text()).endsWith(". n2 reports: This node refuses n1.");
         assertThat(new ClusterHealthFacts(all).level()).isEqualTo("degraded");
     }
 
