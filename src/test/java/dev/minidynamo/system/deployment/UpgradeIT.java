@@ -120,9 +120,14 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void nodesOfTheSixthReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.SIXTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheSeventhReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.SEVENTH.get());
     }
 
     @Test

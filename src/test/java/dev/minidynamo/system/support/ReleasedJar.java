@@ -21,7 +21,9 @@ public enum ReleasedJar {
     /** A context has all entries of the version vector, however many there are. */
     FIFTH("f78f614b", "target", "-Dexec.skip=true"),
     /** With compact contexts, and without the purge horizon. */
-    SIXTH("5574bf33", "target", "-Dexec.skip=true");
+    SIXTH("5574bf33", "target", "-Dexec.skip=true"),
+    /** With the purge horizon; a node believes every removal that a member reports. */
+    SEVENTH("219a0981", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 
