@@ -27,6 +27,7 @@ import java.util.stream.LongStream;
 
 /** What a failure tells: shown with planted bugs, since the product has none to show it with. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SeedRunnerTest {
 
     private static final Pattern REPORT =

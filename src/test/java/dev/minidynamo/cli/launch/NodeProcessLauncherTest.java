@@ -15,6 +15,7 @@ import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class NodeProcessLauncherTest {
 
     private static final NodeId N1 = new NodeId("n1");

@@ -9,6 +9,7 @@ import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.QuorumMode;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Clients that ask for long values and do not read them (P12). */
+@Tag("slow")
 class UnreadAnswersTest {
 
     private static final int VALUE_BYTES = 1 << 20;

@@ -19,6 +19,7 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 @DisplayName("P5, P7, P9, P13: disks and links fail while n4 takes the place of n3")
+@Tag("slow")
 class FaultsDuringAJoinTest {
 
     private final SimScript script =

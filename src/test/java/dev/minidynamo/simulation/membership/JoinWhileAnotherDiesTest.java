@@ -12,6 +12,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,7 @@ import java.util.List;
 
 @DisplayName("P3: a node joins while another one dies")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class JoinWhileAnotherDiesTest {
 
     private static final int KEYS = 300;

@@ -11,6 +11,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import java.util.List;
  * lost if the client repeats it with another value.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class FailedWriteSwallowsEqualValuesTest {
 
     @ParameterizedTest(name = "milk was acknowledged {0} times")

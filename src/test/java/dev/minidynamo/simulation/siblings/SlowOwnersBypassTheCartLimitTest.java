@@ -15,6 +15,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 @DisplayName("P14: hints do not carry writes into a full cart")
+@Tag("slow")
 class SlowOwnersBypassTheCartLimitTest {
 
     private final SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);

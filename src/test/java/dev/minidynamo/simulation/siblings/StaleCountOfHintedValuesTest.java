@@ -12,6 +12,7 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,6 +24,7 @@ import java.util.List;
  * so they must not count in the next split.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class StaleCountOfHintedValuesTest {
 
     @Test

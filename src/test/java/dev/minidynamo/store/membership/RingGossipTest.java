@@ -10,11 +10,13 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
 @DisplayName("A newer ring is learned from whoever has it")
+@Tag("slow")
 class RingGossipTest {
 
     private static final int REQUESTS = 50;

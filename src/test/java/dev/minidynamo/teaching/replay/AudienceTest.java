@@ -6,6 +6,7 @@ import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -16,6 +17,7 @@ import java.util.List;
 
 /** Where a replay opens, which keys it shows, and how few steps it has. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class AudienceTest {
 
     private static final List<String> TRAFFIC = List.of("tea", "fruit", "cheese", "bread", "juice");
