@@ -42,6 +42,7 @@ spec:
                 secretKeyRef: {name: dynamo, key: other-secret, optional: true}
           ports:
             - {name: http, containerPort: 8080}
+          # Only the port, so that the page is there even if no node starts.
           readinessProbe:
             tcpSocket: {port: http}
             periodSeconds: 2

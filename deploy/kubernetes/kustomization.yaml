@@ -7,7 +7,7 @@ resources:
 images:
   - name: mini-dynamo # built by `docker build -t mini-dynamo .`; set newName to the registry from which the machines pull it
     newName: mini-dynamo
-    newTag: latest
+    newTag: latest # give each image a new tag, or `kubectl apply` replaces no pod
 # The number of nodes. Change it only here: `kubectl scale` would last until the next `kubectl apply`, which would then stop
 # nodes that have not handed over their data. Before you lower it, let the last nodes leave the ring (docs/operating.md).
 replicas:
