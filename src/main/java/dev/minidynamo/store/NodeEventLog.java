@@ -95,7 +95,7 @@ public final class NodeEventLog {
     void start() {
         mayAnswer = mayAnswerNow();
         if (store.blank()) {
-            add("blank", "Made without data and not synchronised since.");
+            add("blank", "Began with an empty folder, and has not caught up yet.");
         }
         failureDetector.onChange(this::peerChanged);
         failureDetector.onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));

@@ -32,7 +32,7 @@ class RecordingIT {
 
     private static final Path PICTURE = Path.of("docs", "images", "dashboard.webp");
     private static final int WIDTH = 1200;
-    private static final int HEIGHT = 730;
+    private static final int HEIGHT = 780;
     private static final long MAX_BYTES = 2_000_000;
     private static final long FRAME_MILLIS = 80;
     private static final long MAX_MILLIS = 400;
