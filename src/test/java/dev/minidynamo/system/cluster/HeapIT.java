@@ -55,8 +55,10 @@ class HeapIT {
                     cluster.send("PUT", cluster.url("n1") + "/kv/" + key(-1), "v");
             assertThat(refused.statusCode()).isEqualTo(507);
             assertThat(refused.body()).contains("the setting heap");
-            assertThat(cluster.send("GET", cluster.url("n1") + "/health", null).body())
-                    .startsWith("ok, but");
+            String health = cluster.url("n1") + "/health";
+            cluster.await(
+                    "the next check of the node's health finds it",
+                    () -> cluster.send("GET", health, null).body().startsWith("ok, but the memory"));
             assertThat(cluster.send("GET", cluster.url("n1") + "/actuator/health", null).body())
                     .contains("\"keyMemoryBytes\"", "\"DOWN\"");
 
