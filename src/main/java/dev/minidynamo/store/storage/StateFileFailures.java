@@ -11,7 +11,7 @@ import java.io.IOException;
  */
 final class StateFileFailures {
 
-    /** Writes are repeated about once a second, so a short disturbance ends no node. */
+    /** Lets a short disturbance pass. For the clock file, these are about five seconds. */
     private static final int MAX_FAILURES = 5;
 
     private final NodeEnvironment environment;

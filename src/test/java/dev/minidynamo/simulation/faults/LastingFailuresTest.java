@@ -17,6 +17,7 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** P10. A failure that lasts is reported once and until it is over, or it ends the node. */
+@Tag("slow")
 class LastingFailuresTest {
 
     private final SimScript script =

@@ -58,7 +58,10 @@ class HeapIT {
             String health = cluster.url("n1") + "/health";
             cluster.await(
                     "the next check of the node's health finds it",
-                    () -> cluster.send("GET", health, null).body().startsWith("ok, but the memory"));
+                    () ->
+                            cluster.send("GET", health, null)
+                                    .body()
+                                    .startsWith("ok, but the memory"));
             assertThat(cluster.send("GET", cluster.url("n1") + "/actuator/health", null).body())
                     .contains("\"keyMemoryBytes\"", "\"DOWN\"");
 
