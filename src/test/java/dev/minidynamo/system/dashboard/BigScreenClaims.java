@@ -1,6 +1,7 @@
 package dev.minidynamo.system.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +15,7 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.springframework.web.util.HtmlUtils;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -174,7 +176,7 @@ final class BigScreenClaims {
                 m -> answered.test(m) && found.isEmpty());
         claim(
                 "^NODES answered, and (?:the newest version is a delete|all values have been"
-                    + " deleted or have expired)\\.",
+                        + " deleted or have expired)\\.",
                 m -> answered.test(m) && found.isEmpty());
         claim("^(?:Only )?NODES answered\\.", answered);
     }
@@ -194,7 +196,7 @@ final class BigScreenClaims {
                 m -> each(m, 1, owners::contains));
         claim(
                 "(?:Stored|Deleted) on (\\d) \\w+, but W=2\\. The write may still take effect"
-                    + " later\\.",
+                        + " later\\.",
                 m ->
                         value.isEmpty()
                                 || everHeld.stream()
@@ -291,13 +293,20 @@ final class BigScreenClaims {
         String query =
                 JsonMapping.MAPPER.writeValueAsString(new LocalCopiesReport.Query(List.of(wanted)));
         for (String node : running.get()) {
+            // A node that has just been resumed refuses while it works off the dashboard's
+            // requests.
             String json =
-                    cluster.send(
-                                    "POST",
-                                    cluster.url(node) + "/copies",
-                                    query,
-                                    "Content-Type",
-                                    "application/json")
+                    await().pollDelay(Duration.ZERO)
+                            .atMost(Duration.ofSeconds(45))
+                            .until(
+                                    () ->
+                                            cluster.send(
+                                                    "POST",
+                                                    cluster.url(node) + "/copies",
+                                                    query,
+                                                    "Content-Type",
+                                                    "application/json"),
+                                    answer -> answer.statusCode() == 200)
                             .body();
             JsonMapping.MAPPER.readValue(json, LocalCopiesReport.class).keys().stream()
                     .filter(state -> Arrays.equals(state.key(), wanted))
