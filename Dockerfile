@@ -16,7 +16,7 @@ RUN mkdir -p src/main/java/dev/minidynamo/cli/launch \
     && rm -rf src target
 
 COPY src/ src/
-COPY course/Dynamo.java course/
+COPY course/Dynamo.java course/Carts.java course/
 COPY docs/course.md docs/
 ARG VERSION
 RUN sh mvnw --batch-mode -q -Dmaven.test.skip=true ${VERSION:+-Drevision=$VERSION} package \

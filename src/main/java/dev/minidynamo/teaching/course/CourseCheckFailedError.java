@@ -11,6 +11,9 @@ final class CourseCheckFailedError extends AssertionError {
     /** A sentence about what the student's code was handling; empty if it was not running. */
     String situation = "";
 
+    /** The key that this is about, if that is known; else empty. */
+    String key = "";
+
     /** Whether the cause lies in earlier messages, which the story does not show. */
     boolean needsMessages;
 
@@ -24,6 +27,11 @@ final class CourseCheckFailedError extends AssertionError {
     /** Takes the student's line from another stack than the one on which this error was made. */
     CourseCheckFailedError at(StackTraceElement[] stack) {
         setStackTrace(stack);
+        return this;
+    }
+
+    CourseCheckFailedError about(String brokenKey) {
+        key = brokenKey;
         return this;
     }
 

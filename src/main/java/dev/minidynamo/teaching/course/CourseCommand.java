@@ -1,8 +1,13 @@
 package dev.minidynamo.teaching.course;
 
+import static java.util.Comparator.comparingInt;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -53,8 +58,10 @@ final class CourseCommand {
     private static void runMain(List<Class<?>> classes, String[] options) {
         Optional<Method> main =
                 classes.stream()
-                        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
-                        .filter(CourseCommand::isMain)
+                        .flatMap(type ->
+                                Arrays.stream(type.getDeclaredMethods())
+                                        .filter(CourseCommand::isMain)
+                                        .sorted(comparingInt(one -> -one.getParameterCount())))
                         .findFirst();
         if (main.isEmpty()) {
             return;
@@ -63,16 +70,29 @@ final class CourseCommand {
         method.setAccessible(true);
         try {
             method.invoke(
-                    null, method.getParameterCount() == 0 ? new Object[0] : new Object[] {options});
+                    receiverOf(method),
+                    method.getParameterCount() == 0 ? new Object[0] : new Object[] {options});
         } catch (ReflectiveOperationException | Error e) {
             System.out.println(new StudentExceptionExplainer().explain(e).sentence());
             System.exit(CourseGrader.FAILED);
         }
     }
 
+    /** Since Java 25, a main method need not be static. */
+    private static @Nullable Object receiverOf(Method main) throws ReflectiveOperationException {
+        if (Modifier.isStatic(main.getModifiers())) {
+            return null;
+        }
+        Constructor<?> constructor = main.getDeclaringClass().getDeclaredConstructor();
+        constructor.setAccessible(true);
+        return constructor.newInstance();
+    }
+
+    /** Only the grader can construct a node, so a main method of a node must be static. */
     private static boolean isMain(Method method) {
         return method.getName().equals("main")
-                && Modifier.isStatic(method.getModifiers())
+                && (Modifier.isStatic(method.getModifiers())
+                        || !CourseNode.class.isAssignableFrom(method.getDeclaringClass()))
                 && (method.getParameterCount() == 0
                         || List.of(method.getParameterTypes()).equals(List.of(String[].class)));
     }

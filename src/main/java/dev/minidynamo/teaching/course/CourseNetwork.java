@@ -8,12 +8,13 @@ import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
-/** Carries the messages of a student's nodes, over links that can be cut or slow. */
+/** Carries the messages of a student's nodes, over links that can be cut, slow or lossy. */
 final class CourseNetwork {
 
     /** Less than half of the timeout, so that an answer never comes after {@code silent}. */
@@ -31,12 +32,17 @@ final class CourseNetwork {
     /** Ends a run in which nodes answer each other for ever. */
     private static final int MAX_MESSAGES = 20_000;
 
+    /** Leaves most exchanges whole, so that a loss also hits the later steps of a comparison. */
+    private static final int MESSAGES_PER_LOSS = 5;
+
     private static final StackTraceElement[] UNKNOWN_LINE = {};
 
     private final CourseCluster cluster;
     private final Set<Link> cut = new HashSet<>();
     private final Set<Link> slow = new HashSet<>();
-    private IntSupplier delays = () -> 5;
+    private final Map<CourseMachine, Loss> lossy = new HashMap<>();
+    private SimRandom random = new SimRandom(0);
+    private boolean randomDelays;
     private int messages;
     private long characters;
 
@@ -49,7 +55,22 @@ final class CourseNetwork {
             CourseMachine from,
             CourseMachine to,
             StudentMessage content,
-            @Nullable StudentMessage answerTo) {}
+            @Nullable Question answerTo) {}
+
+    /** A request between nodes, with the moment and the time at which it was sent. */
+    record Question(StudentMessage content, long moment, long millis) {}
+
+    /** Which messages a lossy link loses. */
+    enum Loss {
+        RANDOM("one of " + MESSAGES_PER_LOSS + " messages, at random"),
+        COPIES("all messages that contain a copy");
+
+        final String phrase;
+
+        Loss(String phrase) {
+            this.phrase = phrase;
+        }
+    }
 
     private record Link(int lower, int higher) {
         Link(CourseMachine one, CourseMachine other) {
@@ -63,8 +84,14 @@ final class CourseNetwork {
 
     /** From now on a message takes up to 10 ms, and every fifth one up to 45 ms. */
     void useRandomDelays(long seed) {
-        SimRandom random = new SimRandom(seed);
-        delays = () -> 1 + random.nextInt(random.nextInt(5) == 0 ? MAX_DELAY_MILLIS : 10);
+        random = new SimRandom(seed);
+        randomDelays = true;
+    }
+
+    private int nextDelay() {
+        return !randomDelays
+                ? 5
+                : 1 + random.nextInt(random.nextInt(5) == 0 ? MAX_DELAY_MILLIS : 10);
     }
 
     /** Cuts a link in both directions, and returns whether it has worked until now. */
@@ -77,11 +104,39 @@ final class CourseNetwork {
         return one != other && slow.add(new Link(one, other));
     }
 
-    /** Repairs all cut links, and returns whether there were any. */
+    /** Lets all links of a machine lose messages, and returns whether that is a change. */
+    boolean lose(CourseMachine machine, Loss loss) {
+        return lossy.put(machine, loss) != loss;
+    }
+
+    /** Repairs all cut and lossy links, and returns whether there were any. */
     boolean heal() {
-        boolean any = !cut.isEmpty();
+        boolean any = !cut.isEmpty() || !lossy.isEmpty();
         cut.clear();
+        lossy.clear();
         return any;
+    }
+
+    /** Returns whether all messages between two machines arrive. */
+    boolean isReliable(CourseMachine one, CourseMachine other) {
+        return !isCut(one, other) && !isLossy(one, other);
+    }
+
+    private boolean isLossy(CourseMachine one, CourseMachine other) {
+        return one != other && (lossy.containsKey(one) || lossy.containsKey(other));
+    }
+
+    private boolean isLost(Transfer transfer) {
+        if (!isLossy(transfer.from, transfer.to)) {
+            return false;
+        }
+        return lossy.getOrDefault(transfer.from, lossy.get(transfer.to)) == Loss.COPIES
+                ? transfer.content.firstCopy().isPresent()
+                : random.nextInt(MESSAGES_PER_LOSS) == 0;
+    }
+
+    boolean isSlow(CourseMachine one, CourseMachine other) {
+        return slow.contains(new Link(one, other));
     }
 
     boolean isCut(CourseMachine one, CourseMachine other) {
@@ -91,6 +146,11 @@ final class CourseNetwork {
     /** Begins to count toward the limit of messages again. */
     void resetMessageCount() {
         messages = 0;
+    }
+
+    /** Raises the limit of messages for this run. */
+    void allowMoreMessages(int more) {
+        messages -= more;
     }
 
     /** Returns the length of all messages so far, as text. */
@@ -121,14 +181,16 @@ final class CourseNetwork {
                 cluster.observer.equals(CourseRunObserver.NONE) // a stack is expensive
                         ? UNKNOWN_LINE
                         : Thread.currentThread().getStackTrace();
-        boolean isSlow = slow.contains(new Link(from, peer));
+        boolean isSlow = isSlow(from, peer);
+        Question question =
+                new Question(request, cluster.history.nextMoment(), cluster.loop.nowMillis());
         Scheduler asker = from.scheduler();
         Runnable timeOut =
                 () ->
                         from.run(
                                 () ->
                                         "%s gets no answer from %s to %s."
-                                                .formatted(from, peer, request),
+                                                .formatted(from, peer, describe(question, from)),
                                 _ -> cluster.code.callBack(silent, line));
         Scheduler.Timer timeout =
                 asker.after(isSlow ? SLOW_TIMEOUT_MILLIS : TIMEOUT_MILLIS, timeOut);
@@ -139,7 +201,7 @@ final class CourseNetwork {
                 node -> {
                     StudentMessage answer = new StudentMessage(answerOf(node, request));
                     send(
-                            new Transfer(peer, from, answer, request),
+                            new Transfer(peer, from, answer, question),
                             isSlow,
                             asker,
                             _ -> {
@@ -164,8 +226,11 @@ final class CourseNetwork {
         characters += transfer.content.length();
         long[] vectorClock = transfer.from.vectorClock();
         Runnable noteArrival = cluster.observer.sent(transfer);
+        if (isLost(transfer)) {
+            return;
+        }
         receiver.after(
-                isSlow ? SLOW_DELAY_MILLIS : transfer.from == transfer.to ? 1 : delays.getAsInt(),
+                isSlow ? SLOW_DELAY_MILLIS : transfer.from == transfer.to ? 1 : nextDelay(),
                 () -> {
                     if (!isCut(transfer.from, transfer.to)) {
                         noteArrival.run();
@@ -176,12 +241,23 @@ final class CourseNetwork {
                 });
     }
 
-    private static String arrivalOf(Transfer transfer) {
+    private String arrivalOf(Transfer transfer) {
         String sender = transfer.from == transfer.to ? "itself" : transfer.from.name;
         String start = transfer.to + " gets \"" + transfer.content + "\" from " + sender;
         return transfer.answerTo == null
                 ? start + "."
-                : start + ", as the answer to " + transfer.answerTo + ".";
+                : start + ", as the answer to " + describe(transfer.answerTo, transfer.to) + ".";
+    }
+
+    /** Says so if the question cannot belong to the last request of a client to the asker. */
+    private String describe(Question question, CourseMachine asker) {
+        return question.content
+                + cluster.history
+                        .lastRequestSince(question.moment, asker)
+                        .map(later ->
+                                ", which it sent at %s ms, before %s at %s ms"
+                                        .formatted(question.millis, later, later.beganMillis))
+                        .orElse("");
     }
 
     private static void handle(Transfer transfer, CourseNode node, Consumer<CourseNode> handler) {

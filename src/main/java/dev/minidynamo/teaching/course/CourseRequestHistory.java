@@ -3,7 +3,9 @@ package dev.minidynamo.teaching.course;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,13 +15,21 @@ import java.util.stream.Stream;
  * The requests of one run, and which values are older than others.
  *
  * <p>It trusts no timestamp of the student: a value is older than a write only if its own write had
- * succeeded before that one began. Each put has a value of its own. Null stands for the empty key
- * at the beginning, and for every delete.
+ * succeeded before that one began. If several writes have the same value, it counts as that of the
+ * newest. Null stands for the empty key at the beginning, and for every delete.
  */
 final class CourseRequestHistory {
 
     final List<CheckedCourseRequest> requests = new ArrayList<>();
+    private final Map<String, List<CheckedCourseRequest>> writesByKey = new LinkedHashMap<>();
     private long moment;
+
+    void add(CheckedCourseRequest request) {
+        requests.add(request);
+        if (request.isWrite) {
+            writesByKey.computeIfAbsent(request.key, _ -> new ArrayList<>()).add(request);
+        }
+    }
 
     /** Returns a number that is higher than all earlier ones, even within one millisecond. */
     long nextMoment() {
@@ -27,7 +37,7 @@ final class CourseRequestHistory {
     }
 
     List<String> writtenKeys() {
-        return writes().map(write -> write.key).distinct().toList();
+        return List.copyOf(writesByKey.keySet());
     }
 
     /** Returns whether a client has asked for this value. */
@@ -37,13 +47,12 @@ final class CourseRequestHistory {
 
     /** Returns whether a client has asked this machine for a write of the key. */
     boolean hasCoordinated(CourseMachine machine, String key) {
-        return writes().anyMatch(write -> write.key.equals(key) && write.coordinator == machine);
+        return writesOf(key).stream().anyMatch(write -> write.coordinator == machine);
     }
 
     /** Returns whether each write of the key has succeeded, and had the time to leave its hints. */
     boolean allWritesAreComplete(String key) {
-        return writes().filter(write -> write.key.equals(key))
-                .allMatch(CheckedCourseRequest::isComplete);
+        return writesOf(key).stream().allMatch(CheckedCourseRequest::isComplete);
     }
 
     boolean isOlder(@Nullable String value, CheckedCourseRequest write) {
@@ -58,17 +67,24 @@ final class CourseRequestHistory {
     /** Returns the last of the chosen writes that should have replaced a value. */
     Optional<CheckedCourseRequest> missedWrite(
             String key, @Nullable String value, Predicate<CheckedCourseRequest> chosen) {
-        return writes().filter(write -> write.key.equals(key) && chosen.test(write))
+        return writesOf(key).stream()
+                .filter(chosen)
                 .filter(write -> isOlder(value, write))
                 .reduce((_, later) -> later);
     }
 
-    private Stream<CheckedCourseRequest> writesOf(String key, @Nullable String value) {
-        return writes().filter(
-                        request -> request.key.equals(key) && Objects.equals(request.value, value));
+    /** Returns the last request that a client has sent to a machine after a moment. */
+    Optional<CheckedCourseRequest> lastRequestSince(long since, CourseMachine machine) {
+        return requests.reversed().stream()
+                .filter(request -> request.coordinator == machine && request.began > since)
+                .findFirst();
     }
 
-    private Stream<CheckedCourseRequest> writes() {
-        return requests.stream().filter(request -> request.isWrite);
+    Stream<CheckedCourseRequest> writesOf(String key, @Nullable String value) {
+        return writesOf(key).stream().filter(write -> Objects.equals(write.value, value));
+    }
+
+    List<CheckedCourseRequest> writesOf(String key) {
+        return writesByKey.getOrDefault(key, List.of());
     }
 }

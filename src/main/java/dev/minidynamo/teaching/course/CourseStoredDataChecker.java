@@ -1,6 +1,5 @@
 package dev.minidynamo.teaching.course;
 
-import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
 import static dev.minidynamo.teaching.course.CoursePromise.CONVERGENCE;
 import static dev.minidynamo.teaching.course.CoursePromise.HANDOFF;
 import static dev.minidynamo.teaching.course.CoursePromise.LAST_WRITE_WINS;
@@ -13,6 +12,7 @@ import dev.minidynamo.teaching.course.CourseNode.Hint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,8 +27,11 @@ import java.util.stream.Stream;
 final class CourseStoredDataChecker {
 
     private final CourseCluster cluster;
-    private final Map<Slot, Copy> lastCopies = new HashMap<>();
+    private final Map<CourseMachine, Map<String, Copy>> lastCopies = new HashMap<>();
     private final Map<CourseMachine, Map<Hint, Copy>> lastHints = new HashMap<>();
+
+    /** For each copy, the moment at which it first appeared on a disk. */
+    private final Map<KeyedCopy, Long> firstSeen = new HashMap<>();
 
     /** The machines that have had a hint for a key. */
     private final Set<Slot> hinted = new HashSet<>();
@@ -36,6 +39,10 @@ final class CourseStoredDataChecker {
     private boolean watching = true;
 
     private record Slot(CourseMachine machine, String key) {}
+
+    private record KeyedCopy(String key, Copy copy) {}
+
+    record HeldHint(CourseMachine holder, Hint hint, Copy copy) {}
 
     CourseStoredDataChecker(CourseCluster cluster) {
         this.cluster = cluster;
@@ -55,7 +62,8 @@ final class CourseStoredDataChecker {
     void erase(CourseMachine machine) {
         machine.copies.clear();
         machine.hints.clear();
-        lastCopies.keySet().removeIf(slot -> slot.machine == machine);
+        lastCopies.remove(machine);
+        lastHints.remove(machine);
     }
 
     /** Returns the machines that have a write or a newer one, as a copy or in a hint. */
@@ -69,33 +77,48 @@ final class CourseStoredDataChecker {
         // better.
         boolean inCopies =
                 cluster.owners(write.key).contains(machine)
-                        && !cluster.history.isOlder(machine.valueOf(write.key), write);
+                        && !isOlder(machine.copies.get(write.key), write);
         return inCopies
                 || machine.hints.entrySet().stream()
                         .filter(entry -> entry.getKey().key().equals(write.key))
-                        .anyMatch(
-                                entry -> !cluster.history.isOlder(entry.getValue().value(), write));
+                        .anyMatch(entry -> !isOlder(entry.getValue(), write));
+    }
+
+    /** A copy cannot be from a write that began after it had appeared, even with the same value. */
+    private boolean isOlder(@Nullable Copy copy, CheckedCourseRequest write) {
+        if (copy == null) {
+            return cluster.history.isOlder(null, write);
+        }
+        long seen = firstSeen.getOrDefault(new KeyedCopy(write.key, copy), Long.MAX_VALUE);
+        return cluster.history
+                .writesOf(write.key, copy.value())
+                .allMatch(own -> own.began > seen || own.succeededBefore(write));
     }
 
     void checkChanges(CourseMachine machine) {
         if (!watching) {
             return;
         }
-        for (String key : KEYS) {
-            Copy copy = machine.copies.get(key);
-            if (copy != null) {
-                Copy before = lastCopies.put(new Slot(machine, key), copy);
-                if (!copy.equals(before)) {
-                    checkNewCopy(machine, key, copy, before);
-                }
+        Map<String, Copy> last = lastCopies.computeIfAbsent(machine, _ -> new HashMap<>());
+        machine.copies.forEach((key, copy) -> {
+            if (copy != null && !copy.equals(last.get(key)) && cluster.usedKeys().contains(key)) {
+                checkNewCopy(machine, key, copy, last.put(key, copy));
             }
-        }
+        });
         Map<Hint, Copy> before = lastHints.getOrDefault(machine, Map.of());
         if (!before.equals(machine.hints)) {
-            machine.hints.forEach((hint, copy) -> checkHint(machine, hint, copy));
+            machine.hints.forEach((hint, copy) -> {
+                if (copy == null || !copy.equals(before.get(hint))) {
+                    checkHint(machine, hint, copy);
+                }
+            });
             lastHints.put(machine, new LinkedHashMap<>(machine.hints));
             if (cluster.step == CourseStep.HINTS) { // later, an owner can lose its disk
-                before.forEach((hint, copy) -> checkNotDropped(machine, hint, copy));
+                before.forEach((hint, copy) -> {
+                    if (!copy.equals(machine.hints.get(hint))) {
+                        checkNotDropped(machine, hint, copy);
+                    }
+                });
             }
         }
     }
@@ -103,9 +126,11 @@ final class CourseStoredDataChecker {
     private void checkNewCopy(CourseMachine machine, String key, Copy copy, @Nullable Copy before) {
         checkReal(machine, key, copy);
         if (!cluster.owners(key).contains(machine)) {
-            throw RIGHT_PLACES.broken(
-                    "%s puts %s into its copies, but the owners of this key are %s.",
-                    machine, key, cluster.owners(key));
+            throw RIGHT_PLACES
+                    .broken(
+                            "%s puts %s into its copies, but the owners of this key are %s.",
+                            machine, key, cluster.owners(key))
+                    .about(key);
         }
         // A tombstone cannot be traced to one delete, so its age is unknown.
         if (before != null
@@ -119,7 +144,7 @@ final class CourseStoredDataChecker {
 
     private void checkHint(CourseMachine machine, @Nullable Hint hint, @Nullable Copy copy) {
         if (hint == null
-                || !KEYS.contains("" + hint.key())
+                || !cluster.usedKeys().contains(hint.key())
                 || cluster.owners(hint.key()).stream()
                         .noneMatch(one -> one.name.equals(hint.owner()))) {
             throw RIGHT_PLACES.broken(
@@ -144,6 +169,7 @@ final class CourseStoredDataChecker {
                     "%s stores %s for %s, but no client has written this value.",
                     machine, "" + copy, key);
         }
+        firstSeen.putIfAbsent(new KeyedCopy(key, copy), cluster.history.nextMoment());
     }
 
     /** A hint may go only if its owner, or another hint for it, has this value or a newer one. */
@@ -167,6 +193,43 @@ final class CourseStoredDataChecker {
         }
     }
 
+    /** Returns the hints whose holder and owner are up, and have a link without faults. */
+    List<HeldHint> deliverableHints() {
+        List<HeldHint> deliverable = new ArrayList<>();
+        for (CourseMachine holder : cluster.machines) {
+            lastHints
+                    .getOrDefault(holder, Map.of())
+                    .forEach((hint, copy) -> {
+                        CourseMachine owner = cluster.machine(hint.owner());
+                        if (holder.isUp()
+                                && owner.isUp()
+                                && cluster.network.isReliable(holder, owner)
+                                && !cluster.network.isSlow(holder, owner)) {
+                            deliverable.add(new HeldHint(holder, hint, copy));
+                        }
+                    });
+        }
+        return deliverable;
+    }
+
+    void checkDelivered(HeldHint held) {
+        String key = held.hint.key();
+        CourseMachine owner = cluster.machine(held.hint.owner());
+        if (cluster.history.isOlder(key, owner.valueOf(key), held.copy.value())) {
+            throw HANDOFF.broken(
+                            "For %s seconds, %s has had a hint with %s for %s and a link to it that"
+                                    + " works, but %s still has %s for %s.",
+                            CourseStep.REPAIR_MILLIS / 1_000,
+                            held.holder,
+                            describe(held.copy),
+                            owner,
+                            owner,
+                            describe(owner.copies.get(key)),
+                            key)
+                    .about(key);
+        }
+    }
+
     /** Checks that no hint is left, after all faults have ended and the nodes have had time. */
     void checkNoHints() {
         for (CourseMachine machine : cluster.machines) {
@@ -175,8 +238,8 @@ final class CourseStoredDataChecker {
             }
             if (cluster.step.includes(CourseStep.HINTS)) {
                 throw HANDOFF.broken(
-                        "%s still keeps a hint, although all nodes and links have worked for"
-                                + " seconds.",
+                        "%s still keeps a hint, although all nodes and links have worked for at"
+                                + " least 4 seconds.",
                         machine);
             }
             if (!cluster.hadFault()) {
@@ -190,59 +253,83 @@ final class CourseStoredDataChecker {
      * Checks what hints alone can do. They cannot complete a write that has failed, or whose
      * coordinator has crashed before it had left them.
      */
-    void checkHandedOff() {
-        for (String key : cluster.history.writtenKeys()) {
-            checkOwnersHave(key, CheckedCourseRequest::isComplete);
-            if (cluster.history.allWritesAreComplete(key)) {
-                checkOwnersAgree(key);
-            }
+    void checkHandedOff(String key, String when) {
+        checkOwnersHave(key, CheckedCourseRequest::isComplete, when);
+        if (cluster.history.allWritesAreComplete(key)) {
+            checkOwnersAgree(key, when);
         }
     }
 
-    /** Checks that all owners of each key have the same, newest value. */
-    void checkConverged() {
-        for (String key : cluster.history.writtenKeys()) {
-            checkOwnersHave(key, CheckedCourseRequest::hasSucceeded);
-            checkOwnersAgree(key);
-        }
+    /**
+     * Checks that all owners of a key have the same, newest value.
+     *
+     * @param when the time that they have had, as the beginning of a sentence
+     */
+    void checkConverged(String key, String when) {
+        checkOwnersHave(key, CheckedCourseRequest::hasSucceeded, when);
+        checkOwnersAgree(key, when);
     }
 
-    private void checkOwnersHave(String key, Predicate<CheckedCourseRequest> writes) {
+    private void checkOwnersHave(String key, Predicate<CheckedCourseRequest> writes, String when) {
         for (CourseMachine owner : cluster.owners(key)) {
             cluster.history
                     .missedWrite(key, owner.valueOf(key), writes)
                     .ifPresent(write -> {
-                        throw CONVERGENCE.broken(
-                                "Seconds later, the owner %s has %s for %s, although %s has"
-                                        + " succeeded.",
-                                owner, describe(owner.copies.get(key)), key, write);
+                        throw CONVERGENCE
+                                .broken(
+                                        "%s, the owner %s has %s for %s, although %s has"
+                                                + " succeeded.%s",
+                                        when,
+                                        owner,
+                                        describe(owner.copies.get(key)),
+                                        key,
+                                        write,
+                                        remarkOn(key))
+                                .about(key);
                     });
         }
     }
 
-    void checkOwnersAgree(String key) {
+    private void checkOwnersAgree(String key, String when) {
         CourseMachine first = cluster.owners(key).getFirst();
         Copy expected = first.copies.get(key);
         for (CourseMachine owner : cluster.owners(key)) {
             Copy copy = owner.copies.get(key);
             if (!Objects.equals(owner.valueOf(key), first.valueOf(key))) {
                 boolean tie = copy != null && expected != null && copy.time() == expected.time();
-                throw CONVERGENCE.broken(
-                        "Seconds later, the owner %s has %s for %s, but %s has %s.%s",
-                        owner,
-                        describe(copy),
-                        key,
-                        first,
-                        describe(expected),
-                        tie
-                                ? " Both copies have the same time. All nodes must notice such a"
-                                        + " tie, and choose the same winner."
-                                : "");
+                throw CONVERGENCE
+                        .broken(
+                                "%s, the owner %s has %s for %s, but %s has %s.%s",
+                                when,
+                                owner,
+                                describe(copy),
+                                key,
+                                first,
+                                describe(expected),
+                                tie
+                                        ? " Both copies have the same time. All nodes must notice"
+                                                + " such a tie, and choose the same winner."
+                                        : remarkOn(key))
+                        .about(key);
             }
         }
     }
 
+    private String remarkOn(String key) {
+        int border = CourseCluster.BORDER_KEYS.indexOf(key);
+        if (border < 0 || cluster.step != CourseStep.ANTI_ENTROPY) {
+            return "";
+        }
+        return " The key has the position %s, at the border of two ranges%s."
+                .formatted(
+                        CourseNode.position(key),
+                        border < 2 ? ", and another key has the same position" : "");
+    }
+
     static String describe(@Nullable Copy copy) {
-        return copy == null ? "nothing" : Objects.requireNonNullElse(copy.value(), "a tombstone");
+        if (copy == null) {
+            return "nothing";
+        }
+        return copy.value() == null ? "a tombstone" : CourseValues.shown(copy.value());
     }
 }

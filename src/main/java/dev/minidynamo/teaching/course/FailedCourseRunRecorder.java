@@ -1,14 +1,17 @@
 package dev.minidynamo.teaching.course;
 
-import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
 import static dev.minidynamo.teaching.recording.Recording.CLIENT;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.course.CartNode.Cart;
+import dev.minidynamo.teaching.course.CartNode.Sibling;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
@@ -23,10 +26,12 @@ import dev.minidynamo.teaching.replay.ReplayRecordingBuilder;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /** Records a failed run as a saved replay, for the player of the lessons. */
 final class FailedCourseRunRecorder implements CourseRunObserver {
@@ -40,21 +45,31 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
             new LinkedHashMap<>();
     private final List<String> story = new ArrayList<>();
     private final ReplayRecordingBuilder builder;
-    private String shownKey = KEYS.getFirst();
+    private final List<String> keys;
 
-    private FailedCourseRunRecorder(CourseCluster cluster) {
+    /** For each number of a version that is a cart, its clock as the player writes it. */
+    private final Map<Integer, String> clocks = new HashMap<>();
+
+    private String shownKey;
+
+    private FailedCourseRunRecorder(CourseCluster cluster, List<String> keys) {
         this.cluster = cluster;
-        List<Key> keys = KEYS.stream().map(Key::utf8).toList();
+        this.keys = keys;
+        shownKey = keys.getFirst();
         builder =
                 new ReplayRecordingBuilder(
-                        cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
+                        cluster.names,
+                        keys.stream().map(Key::utf8).toList(),
+                        new StateChangeText(cluster.names, keys, versions));
         builder.showMessages();
     }
 
     /** Runs a check, and returns its replay if it fails. */
     static Optional<Replay> replayOf(CourseConvergenceCheck check, StudentCodeInvoker code) {
         CourseCluster cluster = check.newCluster(code);
-        FailedCourseRunRecorder recorder = new FailedCourseRunRecorder(cluster);
+        List<Integer> keys = check.keys().isEmpty() ? List.of(0) : check.keys();
+        FailedCourseRunRecorder recorder =
+                new FailedCourseRunRecorder(cluster, keys.stream().map(cluster::key).toList());
         Recording.Ring ring = recorder.ring();
         cluster.observer = recorder;
         recorder.eventEnded();
@@ -81,7 +96,10 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
     @Override
     public void requested(CheckedCourseRequest request) {
         shownKey = request.key;
-        String label = request.value != null ? request.value : request.isWrite ? "delete" : "?";
+        String label =
+                request.value != null
+                        ? RecordedVersionTable.label(request.value)
+                        : request.isWrite ? "delete" : "?";
         MessageLabel words =
                 new MessageLabel(
                         request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK,
@@ -112,7 +130,10 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         if (transfer.from() == transfer.to()) { // the picture has no way from a node to itself
             return () -> builder.addSentence(transfer.to() + " gets “" + content + "” from itself");
         }
-        Optional<String> value = content.firstCopy().map(FailedCourseRunRecorder::valueOf);
+        Optional<String> value =
+                content.firstCopy()
+                        .map(FailedCourseRunRecorder::valueOf)
+                        .or(() -> content.firstCart().map(FailedCourseRunRecorder::valueOf));
         String kind =
                 transfer.answerTo() != null
                         ? MessageLabel.YES
@@ -132,17 +153,17 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
 
     private RecordedNodeState stateOf(CourseMachine machine) {
         List<RecordedNodeState.Hint> hints = new ArrayList<>();
-        for (String key : KEYS) {
+        for (String key : keys) {
             for (CourseMachine owner : cluster.machines) {
                 Copy copy = machine.hints.get(new CourseNode.Hint(owner.name, key));
                 if (copy != null) {
                     hints.add(
                             new RecordedNodeState.Hint(
-                                    KEYS.indexOf(key), owner.number, numberOf(copy)));
+                                    keys.indexOf(key), owner.number, numberOf(copy)));
                 }
             }
         }
-        List<Integer> copies = KEYS.stream().map(machine.copies::get).map(this::numberOf).toList();
+        List<Integer> copies = keys.stream().map(key -> numberOf(machine, key)).toList();
         List<Integer> cutOff =
                 cluster.machines.stream()
                         .filter(other -> cluster.network.isCut(machine, other))
@@ -152,19 +173,77 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         return new RecordedNodeState(condition, copies, hints, "", 0, cutOff, List.of());
     }
 
+    private int numberOf(CourseMachine machine, String key) {
+        return cluster.step == CourseStep.CARTS
+                ? numberOf(CourseCartChecker.cartOf(machine, key))
+                : numberOf(machine.copies.get(key));
+    }
+
+    private int numberOf(Cart cart) {
+        if (cart.siblings().isEmpty()) {
+            return RecordedNodeState.NOTHING;
+        }
+        List<Version> seen = new ArrayList<>();
+        StringJoiner clock = new StringJoiner(", ");
+        for (String node : cluster.names) {
+            Long counter = cart.clock().get(node);
+            if (counter != null) {
+                seen.add(new Version(counter, idOf(node), 0));
+                clock.add(node + " " + counter);
+            }
+        }
+        List<Cell.Live> values =
+                cart.siblings().stream()
+                        .map(one ->
+                                live(
+                                        new Version(one.counter(), idOf(one.writer()), 0),
+                                        "" + one.value()))
+                        .toList();
+        int number = versions.numberOf(new Siblings(Siblings.NOTHING, seen, values));
+        clocks.put(number, clock.toString());
+        return number;
+    }
+
     private int numberOf(@Nullable Copy copy) {
         if (copy == null) {
             return RecordedNodeState.NOTHING;
         }
         String value = valueOf(copy);
-        String writer = cluster.names.contains("" + copy.writer()) ? copy.writer() : "unknown";
         // The hash keeps two values apart that a student has given the same time and writer.
-        Version version = new Version(copy.time(), new NodeId(writer), value.hashCode());
-        versions.learn(
-                copy.value() == null
-                        ? new Cell.Tombstone(version)
-                        : new Cell.Live(version, value.getBytes(UTF_8), "", Cell.NEVER));
+        Version version = new Version(copy.time(), idOf(copy.writer()), value.hashCode());
+        versions.learn(copy.value() == null ? new Cell.Tombstone(version) : live(version, value));
         return versions.numberOf(version);
+    }
+
+    private NodeId idOf(@Nullable String writer) {
+        return new NodeId(writer != null && cluster.names.contains(writer) ? writer : "unknown");
+    }
+
+    /** The player takes a value with control characters for the number of a request. */
+    private static Cell.Live live(Version version, String value) {
+        byte[] bytes = value.replaceAll("\\p{Cntrl}", "?").getBytes(UTF_8);
+        return new Cell.Live(version, bytes, "", Cell.NEVER);
+    }
+
+    /**
+     * The table would count the writes that it knows, but the picture must show the student's
+     * clocks.
+     */
+    private List<Recording.Version> recordedVersions() {
+        List<Recording.Version> list = new ArrayList<>(versions.list());
+        clocks.forEach((number, clock) -> {
+            Recording.Version cart = list.get(number);
+            list.set(
+                    number,
+                    new Recording.Version(cart.value(), false, cart.writer(), cart.rank(), clock));
+        });
+        return list;
+    }
+
+    private static String valueOf(Cart cart) {
+        return cart.siblings().isEmpty()
+                ? "no sibling"
+                : cart.siblings().stream().map(Sibling::value).collect(joining(", "));
     }
 
     private static String valueOf(Copy copy) {
@@ -183,7 +262,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
             arcs.add(new Recording.Arc(360.0 * sample / RING_SAMPLES, owner));
         }
         List<List<Integer>> orders =
-                KEYS.stream()
+                keys.stream()
                         .map(cluster::preferenceList)
                         .map(list -> list.stream().map(machine -> machine.number).toList())
                         .toList();
@@ -202,8 +281,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
                         cluster.names,
                         new Recording.Quorums(CourseNode.N, CourseNode.R, CourseNode.W, 1),
                         List.of(ring),
-                        KEYS.stream().map(FailedCourseRunRecorder::placeOf).toList(),
-                        versions.list(),
+                        keys.stream().map(FailedCourseRunRecorder::placeOf).toList(),
+                        recordedVersions(),
                         List.copyOf(builder.states.keySet()),
                         builder.events,
                         builder.messages,

@@ -63,8 +63,13 @@ final class JavaRecordFieldReader {
         StringBuilder out = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            boolean plain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
-            out.append(plain ? c : "\\u" + HexFormat.of().toHexDigits(c));
+            switch (c) {
+                case '"', '\\' -> out.append('\\').append(c);
+                case '\n' -> out.append("\\n");
+                default ->
+                        out.append(
+                                c >= ' ' && c <= '~' ? c : "\\u" + HexFormat.of().toHexDigits(c));
+            }
         }
         return out.append('"').toString();
     }

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Checks that an owner gets all writes of an outage, however many hints they need. */
+/** Checks that an owner gets all writes of an outage in time, however many hints they need. */
 record ManyHintsCheck() implements CourseCheck {
 
     /** More than a student would allow one node to keep. */
@@ -19,9 +19,6 @@ record ManyHintsCheck() implements CourseCheck {
 
     /** Among so many keys, about {@link #WRITES} have one owner and one fallback in common. */
     private static final int CANDIDATES = 8_000;
-
-    /** Many rounds of delivery, so that a slow but correct node makes progress. */
-    private static final int MAX_WAIT_MILLIS = 2_000;
 
     @Override
     public void run(StudentCodeInvoker code, CourseRunObserver observer) {
@@ -44,14 +41,14 @@ record ManyHintsCheck() implements CourseCheck {
         observer.acted(owner + " starts again.");
         owner.start();
 
-        do { // a node may deliver a few hints at a time
-            advance(cluster, MAX_WAIT_MILLIS);
-        } while (missing.removeIf(owner.copies::containsKey) && !missing.isEmpty());
+        advance(cluster, CourseStep.REPAIR_MILLIS);
+        missing.removeIf(owner.copies::containsKey);
         if (!missing.isEmpty()) {
             throw CONVERGENCE.broken(
-                    "Seconds later, %s still lacks %s keys whose writes have succeeded, such as %s."
-                            + " Does a node limit the number of its hints?",
-                    owner, missing.size(), missing.getFirst());
+                    "%s seconds later, %s still lacks %s keys whose writes have succeeded, such as"
+                        + " %s. Does a node limit the number of its hints, or deliver only a few at"
+                        + " a time?",
+                    CourseStep.REPAIR_MILLIS / 1_000, owner, missing.size(), missing.getFirst());
         }
     }
 

@@ -41,7 +41,7 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
     enum Origin {
         SAME_ORDER("all in the same order"),
         OWN_ORDER("each in another order"),
-        OVERWRITTEN("and clients have overwritten or deleted some of them since");
+        OVERWRITTEN("and clients then overwrite or delete some of them");
 
         private final String phrase;
 
@@ -56,8 +56,9 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
         cluster.disks.stopWatching();
         CourseMachine damaged = cluster.owners(MISSING).getLast();
         observer.acted(
-                "In a cluster of %s nodes, the owners have got %s keys, %s. Only %s lacks %s."
-                        .formatted(nodes, KEYS, origin.phrase, damaged, MISSING));
+                "%s nodes start with filled disks: their copies already have %s keys, %s."
+                        .formatted(nodes, KEYS, origin.phrase));
+        observer.acted("%s loses %s from its disk, and starts again.".formatted(damaged, MISSING));
         cluster.machines.forEach(machine -> fill(cluster, machine));
         if (origin == Origin.OVERWRITTEN) {
             overwrite(cluster);
@@ -92,7 +93,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
             }
         }
         if (!damaged.copies.containsKey(MISSING)) {
-            throw CONVERGENCE.broken("After %s seconds, %s still lacks it.", SECONDS, damaged);
+            throw CONVERGENCE.broken(
+                    "After %s seconds, %s still lacks it. Do the hashes cover the copies that a"
+                            + " node finds on its disk when it starts?",
+                    SECONDS, damaged);
         }
     }
 

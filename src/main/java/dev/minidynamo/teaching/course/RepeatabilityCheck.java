@@ -50,8 +50,9 @@ record RepeatabilityCheck() implements CourseCheck {
             }
             throw broken;
         }
+        String key = cluster.key(write.key());
         return cluster.machines.stream()
-                .map(machine -> machine.copies.get(write.key()))
+                .map(machine -> machine.copies.get(key))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();

@@ -5,6 +5,7 @@ import static dev.minidynamo.teaching.course.CoursePromise.NO_EXCEPTIONS;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
  * @param announcement the sentence that tells the student which class this is
  */
 record StudentClass(Class<?> type, Supplier<CourseNode> factory, String announcement) {
+
+    private static final ScopedValue<List<Class<?>>> CONSTRUCTED = ScopedValue.newInstance();
 
     /**
      * Chooses the class that a main method passes to the grader, unless that belongs to another
@@ -35,20 +38,30 @@ record StudentClass(Class<?> type, Supplier<CourseNode> factory, String announce
                         .formatted(meant.get().getName(), made.getName()));
     }
 
-    /** Does not run the student's constructor, because that of CourseNode refuses first. */
+    /**
+     * Does not run the student's constructor, because that of CourseNode refuses first. The factory
+     * may do with this exception what it likes.
+     */
     private static Class<?> typeOf(Supplier<CourseNode> factory) {
+        List<Class<?>> constructed = new ArrayList<>();
         try {
-            var _ = factory.get();
-        } catch (CourseMachine.NoMachineException refused) {
-            return refused.type;
-        } catch (UndeclaredThrowableException wrapped) {
-            if (StudentExceptionExplainer.unwrap(wrapped)
-                    instanceof CourseMachine.NoMachineException refused) {
-                return refused.type;
+            var _ = ScopedValue.where(CONSTRUCTED, constructed).call(factory::get);
+        } catch (RuntimeException | Error thrown) {
+            if (constructed.isEmpty()) {
+                throw thrown;
             }
-            throw wrapped;
         }
-        throw NO_EXCEPTIONS.broken("grade needs a way to make new nodes, such as MyNode::new.");
+        if (constructed.isEmpty()) {
+            throw NO_EXCEPTIONS.broken("grade needs a way to make new nodes, such as MyNode::new.");
+        }
+        return constructed.getFirst();
+    }
+
+    /** Is told the class of a node that was to be constructed outside a cluster. */
+    static void noteConstruction(Class<?> type) {
+        if (CONSTRUCTED.isBound()) {
+            CONSTRUCTED.get().add(type);
+        }
     }
 
     static Optional<Class<? extends CourseNode>> firstNodeIn(List<Class<?>> classes) {

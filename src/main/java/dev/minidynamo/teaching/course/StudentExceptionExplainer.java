@@ -38,13 +38,16 @@ final class StudentExceptionExplainer {
         return broken.at(known.getStackTrace());
     }
 
-    /** Removes the exceptions in which Java and reflection wrap those of the student. */
-    static Throwable unwrap(Throwable thrown) {
+    /** Removes the wrappers of Java and of reflection, and those that only repeat their cause. */
+    private static Throwable unwrap(Throwable thrown) {
+        Throwable cause = thrown.getCause();
         boolean wraps =
                 thrown instanceof ExceptionInInitializerError
                         || thrown instanceof InvocationTargetException
-                        || thrown instanceof UndeclaredThrowableException;
-        return wraps && thrown.getCause() != null ? unwrap(thrown.getCause()) : thrown;
+                        || thrown instanceof UndeclaredThrowableException
+                        || cause instanceof InvocationTargetException
+                        || (cause != null && describe(thrown).endsWith(": " + describe(cause)));
+        return wraps && cause != null ? unwrap(cause) : thrown;
     }
 
     /** Java numbers the variables of code that was compiled without their names. */

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.course;
 
 import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
+import dev.minidynamo.teaching.course.CartNode.Cart;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 final class StudentMessage {
 
     /** About two lines of a terminal. */
-    private static final int MAX_SHOWN = 150;
+    private static final int MAX_SHOWN = 200;
 
     /** Deeper than a tree over the whole ring, with a record and a list on each level. */
     private static final int MAX_DEPTH = 200;
@@ -28,6 +29,8 @@ final class StudentMessage {
     final @Nullable Object body;
     private final String text;
     private @Nullable Copy firstCopy;
+    private @Nullable Cart firstCart;
+    private boolean canChange;
     private int depth;
 
     /** Throws a broken promise if the body contains anything but data. */
@@ -41,9 +44,13 @@ final class StudentMessage {
         return Optional.ofNullable(firstCopy);
     }
 
+    Optional<Cart> firstCart() {
+        return Optional.ofNullable(firstCart);
+    }
+
     boolean hasChanged() {
         try {
-            return !text.equals(presentText());
+            return canChange && !text.equals(presentText());
         } catch (ConcurrentModificationException _) {
             return true; // a view, such as a subList, of a collection that has changed
         }
@@ -60,6 +67,10 @@ final class StudentMessage {
         if (firstCopy == null && part instanceof Copy copy) {
             firstCopy = copy;
         }
+        if (firstCart == null && part instanceof Cart cart) {
+            firstCart = cart;
+        }
+        canChange |= !isFixed(part);
         switch (part) {
             case null -> out.append("null");
             case String _, Number _, Boolean _, Character _, Enum<?> _ -> out.append(part);
@@ -70,10 +81,7 @@ final class StudentMessage {
                 append(entry.getKey(), out);
                 append(entry.getValue(), out.append('='));
             }
-            case Record record ->
-                    appendAll(
-                            JavaRecordFieldReader.of(record).entrySet(),
-                            out.append(record.getClass().getSimpleName()));
+            case Record record -> appendFields(record, out);
             case Object array when array.getClass().isArray() ->
                     appendAll(
                             IntStream.range(0, Array.getLength(array))
@@ -90,21 +98,48 @@ final class StudentMessage {
         }
     }
 
+    /** Most messages have only such parts, and need not be read again when they arrive. */
+    private static boolean isFixed(@Nullable Object part) {
+        return switch (part) {
+            case null -> true;
+            case String _, Long _, Integer _, Boolean _, Record _ -> true;
+            default -> false;
+        };
+    }
+
+    private void appendFields(Record record, StringBuilder out) {
+        enter(out.append(record.getClass().getSimpleName()));
+        String separator = "";
+        for (var field : JavaRecordFieldReader.of(record).entrySet()) {
+            append(field.getValue(), out.append(separator).append(field.getKey()).append('='));
+            separator = ", ";
+        }
+        leave(out);
+    }
+
     private static String nameOf(Class<?> type) {
         return type.isHidden() ? "a lambda" : "an object of the class " + type.getSimpleName();
     }
 
     private void appendAll(Collection<?> items, StringBuilder out) {
-        if (++depth > MAX_DEPTH) {
-            throw PLAIN_MESSAGES.broken(
-                    "A message contains itself, or is nested more than %s levels deep.", MAX_DEPTH);
-        }
+        enter(out);
         String separator = "";
-        out.append('[');
         for (Object item : items) {
             append(item, out.append(separator));
             separator = ", ";
         }
+        leave(out);
+    }
+
+    private void enter(StringBuilder out) {
+        if (++depth > MAX_DEPTH) {
+            throw PLAIN_MESSAGES.broken(
+                    "A message contains itself, or is nested more than %s levels deep.", MAX_DEPTH);
+        }
+        out.append('[');
+    }
+
+    private void leave(StringBuilder out) {
         out.append(']');
         depth--;
     }
@@ -116,6 +151,7 @@ final class StudentMessage {
     /** Returns the beginning of the text, for a sentence. */
     @Override
     public String toString() {
-        return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
+        return (text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...")
+                .replaceAll("\\p{Cntrl}", "?");
     }
 }

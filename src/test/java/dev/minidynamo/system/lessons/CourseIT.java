@@ -94,17 +94,37 @@ class CourseIT {
             delimiter = '|',
             textBlock =
                     """
-                    grade(Dynamo::new, args); | args = null;           | 0 | ok    Step 2
+                    grade(Dynamo::new, args); | args = null;           | 0 | ok    Step 1
                     grade(Dynamo::new, args); | throw new Error("no"); | 1 | Error: no (Dynamo.java:
                     VIRTUAL_NODES = 16        | VIRTUAL_NODES = 1 / 0  | 1 | by zero (Dynamo.java:
                     client.done();            | System.exit(0);        | 1 | program. (Dynamo.java:
                     """)
     void theStatusIsRightWhateverTheStudentDoesToTheProgram(
             String right, String wrong, int status, String part) throws IOException {
-        Result result = grade(solutionWith(right, wrong), "--step=2");
+        Result result = grade(solutionWith(right, wrong), "--step=" + (status == 0 ? 1 : 2));
 
         assertThat(result.output).contains(part).doesNotContain("\tat ");
         assertThat(result.status).isEqualTo(status);
+    }
+
+    /** It runs the grader without Grade.java, which saves the compilation of that file. */
+    @Test
+    void aCompactSourceFileWithAnInstanceMainMethodIsGraded() throws IOException {
+        Files.copy(Path.of("course/Dynamo.java"), folder.resolve("Dynamo.java"));
+        String source =
+                "void main(String[] args) { Dynamo.grade(Node::new, args); } class Node extends"
+                        + " Dynamo {}";
+        Path file = Files.writeString(folder.resolve("Compact.java"), source);
+        String command = "dev.minidynamo.teaching.course.CourseCommand";
+
+        Result result =
+                run(
+                        List.of("-XX:TieredStopAtLevel=1", "-cp", "target/classes", command),
+                        file.toString(),
+                        "--step=1");
+
+        assertThat(result.output).contains("Grading the class Compact$Node.", "ok    Step 1");
+        assertThat(result.status).isZero();
     }
 
     @Test
@@ -156,6 +176,7 @@ class CourseIT {
                 assertShowsTheFailure(page);
 
                 assertLinksTo(page, lessons, "course/Dynamo.java", "class Dynamo extends");
+                assertLinksTo(page, lessons, "course/Carts.java", "class Carts extends");
                 assertLinksTo(page, lessons, "course/course.md", "# Build your own Dynamo");
             } finally {
                 program.terminate();

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * no ring, waits for all owners, uses fallbacks only if it must, keeps the other hints itself,
  * stores a mark for missing keys, and pulls whole buckets.
  */
-final class SecondSolution extends CourseNode {
+class SecondSolution extends CourseNode {
 
     private static final int BUCKETS = 64;
     private static final Copy MISSING = new Copy(null, -1, "");

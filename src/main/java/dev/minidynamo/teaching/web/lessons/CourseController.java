@@ -19,8 +19,8 @@ class CourseController {
     /** The grader writes this file, below the folder of the sources. */
     private final Resource failedRun = new FileSystemResource("target/course.json");
 
-    /** Returns the guide or the solution as plain text, which browsers show and do not download. */
-    @GetMapping("/course/{name:course\\.md|Dynamo\\.java}")
+    /** Returns the guide or a solution as plain text, which browsers show and do not download. */
+    @GetMapping("/course/{name:course\\.md|Dynamo\\.java|Carts\\.java}")
     ResponseEntity<Resource> text(@PathVariable String name) {
         return ResponseEntity.ok()
                 .contentType(MediaType.parseMediaType("text/plain;charset=UTF-8"))
