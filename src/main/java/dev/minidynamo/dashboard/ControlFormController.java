@@ -185,8 +185,9 @@ class ControlFormController {
 
     private ModelAndView backToPage(Notice notice) {
         RequestContextUtils.getOutputFlashMap(request).put("notice", notice);
-        boolean fromBigScreen = BigScreenController.PAGE.equals(request.getParameter("from"));
-        return redirect(fromBigScreen ? BigScreenController.PAGE : "#nodes");
+        String from = request.getParameter("from");
+        boolean known = BigScreenController.PAGE.equals(from) || "keys".equals(from);
+        return redirect(known ? from : "#nodes");
     }
 
     private ModelAndView redirect(String target) {

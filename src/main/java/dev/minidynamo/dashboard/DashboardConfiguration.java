@@ -12,6 +12,8 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
+import jakarta.servlet.MultipartConfigElement;
+
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.format.FormatterRegistry;
@@ -66,6 +68,12 @@ class DashboardConfiguration implements WebMvcConfigurer {
     @Override
     public void addFormatters(FormatterRegistry registry) {
         registry.addConverter(String[].class, String.class, values -> values[0]);
+    }
+
+    /** The gate has already limited each upload and read it into memory, so it needs no file. */
+    @Bean
+    MultipartConfigElement multipartConfig() {
+        return new MultipartConfigElement("", -1, -1, Integer.MAX_VALUE);
     }
 
     @Bean(destroyMethod = "") // the web server starts and stops it

@@ -43,15 +43,6 @@ import java.util.Objects;
 @Controller
 class PageController {
 
-    /** A page of the list of keys. */
-    record KeyListQuery(String prefix, String cursor) {
-
-        KeyListQuery {
-            prefix = Objects.requireNonNullElse(prefix, "");
-            cursor = Objects.requireNonNullElse(cursor, "");
-        }
-    }
-
     /** A page of the hints that the node {@code keeper} keeps for the node {@code target}. */
     record HintListQuery(String keeper, String target, String from) {
 
@@ -247,19 +238,6 @@ class PageController {
             model.addAttribute("planProblem", e.getMessage());
         }
         return "parts/plan :: result";
-    }
-
-    @GetMapping("/keys")
-    String keys(KeyListQuery query, Model model) {
-        String prefix = query.prefix();
-        String cursor = query.cursor();
-        model.addAttribute("prefix", prefix).addAttribute("cursor", cursor);
-        try {
-            model.addAttribute("keys", console.listKeys(prefix, cursor));
-        } catch (IOException e) {
-            model.addAttribute("keysProblem", e.getMessage());
-        }
-        return "parts/keys :: result";
     }
 
     @GetMapping("/parts/ring")

@@ -143,7 +143,7 @@ class DashboardPageTest extends AbstractDashboardTest {
                                 .param("operation", "get")
                                 .param("key", NASTY));
         String lookup = body(get("/").param("key", NASTY));
-        String browser = body(get("/keys").param("prefix", "<script>"));
+        String browser = body(get("/keys").queryParam("prefix", "<script>"));
 
         assertThat(read).contains("&lt;script&gt;alert(&#39;k&#39;)");
         assertThat(browser).contains("&lt;script&gt;");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -235,6 +236,8 @@ public final class FakeNode implements AutoCloseable {
                                             Map.of(
                                                     "key",
                                                     k,
+                                                    "keyEncoded",
+                                                    URLEncoder.encode(k, StandardCharsets.UTF_8),
                                                     "valueBytes",
                                                     values.get(k).length,
                                                     "version",

@@ -102,6 +102,30 @@ class ScreenshotsIT {
         cluster.put("n1", "hello", "again");
         take(withHints(ColorScheme.LIGHT), "hints.png");
         take(withHints(ColorScheme.DARK), "hints-dark.png");
+        takeThePageKeys();
+    }
+
+    private static void takeThePageKeys() throws IOException {
+        String profile = "{\"id\":%d,\"plan\":\"team\",\"languages\":[\"de\",\"en\"]}";
+        for (int user = 770; user < 777; user++) {
+            String url = cluster.url("n1") + "/kv/user/" + user;
+            cluster.send(
+                    "PUT",
+                    url + "/profile",
+                    profile.formatted(user),
+                    "Content-Type",
+                    "application/json");
+            cluster.send("PUT", url + "/session?ttl=3600", "open", "Content-Type", "text/plain");
+        }
+        Page page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/keys?prefix=user/&key=user/771/profile",
+                        new Browser.NewContextOptions()
+                                .setColorScheme(ColorScheme.LIGHT)
+                                .setViewportSize(WIDTH, HEIGHT)
+                                .setDeviceScaleFactor(SHARPNESS));
+        seen(page.locator("#key-copies .tag")).hasCount(1);
+        take(page, "keys.png");
     }
 
     @Test

@@ -56,22 +56,28 @@ public record ConsoleResult(
         return binary ? ConsoleValueFormat.HEX : chosen;
     }
 
-    /**
-     * Proposes a merged value: all distinct siblings. Lists such as "milk, bread" and "milk, eggs"
-     * are merged by their items.
-     */
+    /** Proposes a merged value: all distinct siblings. */
     public String merged(ConsoleValueFormat chosen) {
         ConsoleValueFormat format = mergeFormat(chosen);
-        boolean text = format == ConsoleValueFormat.TEXT;
+        List<SiblingValue> siblings = response == null ? List.of() : response.siblings();
+        List<String> shown =
+                siblings.stream()
+                        .map(sibling -> format.show(sibling.bytes(), sibling.contentType()))
+                        .toList();
+        return format == ConsoleValueFormat.TEXT
+                ? mergedText(shown)
+                : String.join("\n", shown.stream().distinct().toList());
+    }
+
+    /** Joins texts. Lists such as "milk, bread" and "milk, eggs" are merged by their items. */
+    public static String mergedText(List<String> texts) {
         List<String> merged = new ArrayList<>();
-        for (SiblingValue sibling :
-                response == null ? List.<SiblingValue>of() : response.siblings()) {
-            String shown = format.show(sibling.bytes(), sibling.contentType());
-            boolean list = text && PLAIN_LIST.matcher(shown).matches();
-            Stream<String> items = list ? Stream.of(shown.split(", ", -1)) : Stream.of(shown);
+        for (String text : texts) {
+            boolean list = PLAIN_LIST.matcher(text).matches();
+            Stream<String> items = list ? Stream.of(text.split(", ", -1)) : Stream.of(text);
             merged.addAll(items.filter(item -> !merged.contains(item)).toList());
         }
-        return String.join(text ? ", " : "\n", merged);
+        return String.join(", ", merged);
     }
 
     /** Returns what the next Put of the key can keep: what a read has found, or a put has kept. */

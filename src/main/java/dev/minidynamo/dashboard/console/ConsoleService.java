@@ -2,7 +2,6 @@ package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
@@ -30,9 +29,6 @@ public class ConsoleService {
 
     /** Short, because the page waits for these queries. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
-
-    /** About one screen. */
-    private static final int KEYS_PER_PAGE = 25;
 
     private final ClusterPoller poller;
     private final NodeClient http;
@@ -103,12 +99,6 @@ public class ConsoleService {
     public KeyReplicasReport lookup(EncodedKey key) throws IOException {
         return queryAnyNode("/debug/explain?key=" + key.encoded(), KeyReplicasReport.class)
                 .sorted();
-    }
-
-    public KeyPage listKeys(String prefix, String cursor) throws IOException {
-        String path = "/kv?limit=" + KEYS_PER_PAGE + "&prefix=" + EncodedKey.encode(prefix);
-        String from = cursor.isEmpty() ? "" : "&cursor=" + EncodedKey.encode(cursor);
-        return queryAnyNode(path + from, KeyPage.class);
     }
 
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */

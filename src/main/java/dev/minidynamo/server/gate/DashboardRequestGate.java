@@ -19,6 +19,9 @@ import org.eclipse.jetty.util.Fields;
 import org.eclipse.jetty.util.UrlEncoded;
 import org.jspecify.annotations.Nullable;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
  * so that no thread waits for a slow client. Requests for keys go to the proxy, if there is one,
@@ -115,7 +118,7 @@ public final class DashboardRequestGate extends RequestGate {
             }
         }
         UriKeyParser.checkEncoding(path);
-        checkQuery(uri.getQuery());
+        checkQuery(uri.getQuery(), (path + "/").startsWith(contextPath + "/keys/"));
         return formLimits;
     }
 
@@ -124,10 +127,16 @@ public final class DashboardRequestGate extends RequestGate {
                 && UriKeyParser.isKeyRoute(path.substring(contextPath.length()));
     }
 
-    /** The rules that allow any key would let Jetty replace what it cannot decode. */
-    private static void checkQuery(@Nullable String query) {
+    /**
+     * The rules that allow any key would let Jetty replace what it cannot decode.
+     *
+     * @param anyBytes whether the query need not be UTF-8; the page Keys has keys in its addresses
+     */
+    private static void checkQuery(@Nullable String query, boolean anyBytes) {
         try {
-            if (query != null) {
+            if (query != null && anyBytes) {
+                var _ = URLDecoder.decode(query, StandardCharsets.ISO_8859_1);
+            } else if (query != null) {
                 UrlEncoded.decodeUtf8To(query, 0, query.length(), new Fields());
             }
         } catch (IllegalArgumentException e) {

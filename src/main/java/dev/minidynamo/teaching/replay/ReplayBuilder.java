@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER;
 
+import dev.minidynamo.dashboard.console.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -288,7 +289,8 @@ public final class ReplayBuilder {
                 rings.stream().map(ring -> picture(new Ring(ring.members()), places)).toList(),
                 places.stream()
                         .map(key ->
-                                new Recording.Place(key.toString(), Recording.angle(key.token())))
+                                new Recording.Place(
+                                        VisibleKeyText.of(key), Recording.angle(key.token())))
                         .toList(),
                 versions.list(),
                 List.copyOf(builder.states.keySet()),

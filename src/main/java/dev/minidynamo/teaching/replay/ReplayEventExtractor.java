@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.console.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -94,8 +95,8 @@ final class ReplayEventExtractor {
             if (timed.note() instanceof Note.Asked(var call, var key, var operation, var value)) {
                 String what =
                         operation == Note.Operation.WRITE
-                                ? key + " = " + RecordedVersionTable.text(value)
-                                : key.toString();
+                                ? VisibleKeyText.of(key) + " = " + RecordedVersionTable.text(value)
+                                : VisibleKeyText.of(key);
                 TimedNote end = answers.get(List.of((long) timed.process(), call));
                 MessageLabel label = null;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;

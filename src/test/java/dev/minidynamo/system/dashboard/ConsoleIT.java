@@ -92,12 +92,18 @@ class ConsoleIT {
             page.locator("#console button[value=get]").click();
             seen(page.locator("#console-result .value")).hasText("as it was");
 
+            page.navigate(url + "/keys?key=kept");
+            seen(page.locator(".stored .value")).hasText("as it was");
+            seen(page.locator("#export")).isVisible();
+            seen(page.locator("form[method=post], #delete, #new-key")).hasCount(0);
+
             for (String path :
                     List.of(
                             "/control/heal",
                             "/control/nodes/n2/kill",
                             "/control/scenarios/handoff",
                             "/control/samples",
+                            "/keys?key=kept&delete",
                             "/console?operation=put&key=kept&value=other")) {
                 assertThat(cluster.send("POST", url + path, "", "Origin", url).statusCode())
                         .as(path)

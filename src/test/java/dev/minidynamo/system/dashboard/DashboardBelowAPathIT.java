@@ -56,6 +56,15 @@ class DashboardBelowAPathIT extends DashboardFixture {
         page.find("[data-scenario=tombstone]").click();
         seen(page.find("#scenario-tombstone")).isVisible();
 
+        page.find("[data-nav=keys]").click();
+        page.find("#key-list").getByText("behind").click();
+        page.find("#key-value").fill("a path");
+        page.find("#save").click();
+        seen(page.find("#key .message")).hasText("Saved.");
+        assertThat(page.page().waitForDownload(page.find("#export")::click).path())
+                .content()
+                .contains("a path");
+
         page.page().getByText("Lessons").first().click();
         page.page().getByText("N, R and W").click();
         seen(page.find("#count")).containsText("1 of ");

@@ -13,13 +13,17 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** What users do on the dashboard: keys, faults and events. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class DashboardUse {
 
     private static final String ODD = "<img src=x onerror=alert(1)>\"'&amp; \u00e9 \ud83e\udd84";
@@ -28,6 +32,19 @@ abstract class DashboardUse {
     private static final int CONNECTIONS_OF_A_BROWSER = 6;
 
     private static final int MAX_VALUE_BYTES = 1 << 20;
+
+    @Test
+    @Order(1)
+    void anEmptyClusterOffersSampleKeysOnThePageKeys() {
+        DashboardPage page = live();
+        page.find("[data-nav=keys]").click();
+        seen(page.find("#key-list .empty")).hasText("No keys yet.");
+
+        page.page().getByText("Load 100 sample keys").click();
+
+        seen(page.find("#key .message")).hasText("100 of 100 sample keys were stored.");
+        seen(page.find("#key-list tbody th").last()).hasText("sample:024");
+    }
 
     @Test
     void theFreshPageIsLiveAndShowsTheWholeCluster() {

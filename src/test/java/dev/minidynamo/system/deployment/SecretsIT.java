@@ -27,6 +27,7 @@ class SecretsIT {
                     "/parts/figures",
                     "/events/state",
                     "/keys",
+                    "/keys?key=k",
                     "/lookup?key=k");
 
     @Test

@@ -1,0 +1,93 @@
+package dev.minidynamo.dashboard.keys;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.regex.Pattern;
+
+/** Checks and indents JSON without converting it, so numbers and escapes stay as they are. */
+final class JsonText {
+
+    /** Half of the usual limit of a value, so that an indented text can be saved again. */
+    static final int MAX_INDENTED_CHARACTERS = 512 << 10;
+
+    private static final Pattern JSON_TYPE =
+            Pattern.compile("\\s*[^/;]+/([^;]+\\+)?json\\s*(;.*)?", Pattern.CASE_INSENSITIVE);
+
+    private JsonText() {}
+
+    static boolean isJsonType(String contentType) {
+        return JSON_TYPE.matcher(contentType).matches();
+    }
+
+    /** Whether a text is a JSON object or array. */
+    static boolean isDocument(String text) {
+        String stripped = text.stripLeading();
+        return (stripped.startsWith("{") || stripped.startsWith("[")) && problem(text) == null;
+    }
+
+    /** Returns a sentence that says why a text is not JSON, or null if no fault was found. */
+    static @Nullable String problem(String text) {
+        try (JsonParser parser =
+                JsonMapper.shared().createParser(text.replaceFirst("^\uFEFF", ""))) {
+            if (parser.nextToken() == null) {
+                return "This is not valid JSON: it is empty.";
+            }
+            parser.skipChildren().finishToken();
+            return parser.nextToken() == null
+                    ? null
+                    : problemAt(parser.currentTokenLocation(), "More text follows the value");
+        } catch (StreamConstraintsException tooDeepOrLong) {
+            return null;
+        } catch (JacksonException e) {
+            // After its first clause, Jackson's message is about its own settings and tokens.
+            return problemAt(e.getLocation(), e.getOriginalMessage().split(": ", 2)[0]);
+        }
+    }
+
+    private static String problemAt(TokenStreamLocation place, String reason) {
+        return "This is not valid JSON at line %d, column %d. %s."
+                .formatted(place.getLineNr(), place.getColumnNr(), reason);
+    }
+
+    /** Indents a document that is on one line. Returns any other text as it is. */
+    static String indented(String text) {
+        if (text.strip().lines().count() != 1 || !isDocument(text)) {
+            return text;
+        }
+        StringBuilder out = new StringBuilder();
+        int depth = 0;
+        char previous = ' ';
+        for (int i = 0; i < text.length() && out.length() <= MAX_INDENTED_CHARACTERS; i++) {
+            char c = text.charAt(i);
+            if (Character.isWhitespace(c)) {
+                continue;
+            }
+            boolean opened = previous == '{' || previous == '[';
+            boolean closes = c == '}' || c == ']';
+            depth += (opened ? 1 : 0) - (closes ? 1 : 0);
+            if (previous == ',' || opened != closes) {
+                out.append('\n').repeat("  ", Math.max(0, depth));
+            }
+            int end = c == '"' ? endOfString(text, i) : i;
+            out.append(text, i, end + 1).append(c == ':' ? " " : "");
+            previous = c;
+            i = end;
+        }
+        return out.length() > MAX_INDENTED_CHARACTERS ? text : out.toString();
+    }
+
+    /** Returns the index of the quote that ends the string which begins at {@code start}. */
+    private static int endOfString(String text, int start) {
+        int i = start + 1;
+        while (i < text.length() - 1 && text.charAt(i) != '"') {
+            i += text.charAt(i) == '\\' ? 2 : 1;
+        }
+        return Math.min(i, text.length() - 1);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.minidynamo.dashboard.keys;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/**
+ * An address of the page Keys: a page of the list, and what is open beside it. Every link of the
+ * page is a changed copy of its address, so the list keeps its place.
+ *
+ * @param prefix has an empty text for all keys
+ * @param cursor the node's cursor for this page; empty for the first page
+ * @param back the cursors of the pages before this one, without the first page. Nodes list only
+ *     forwards, so the address remembers the way back
+ * @param version the version of the sibling that is edited or downloaded; may be empty
+ */
+public record KeysAddress(
+        EncodedKey prefix,
+        String cursor,
+        List<String> back,
+        View view,
+        @Nullable EncodedKey key,
+        String version) {
+
+    /** What stands beside the list. */
+    public enum View {
+        NOTHING,
+        VALUE,
+        NEW,
+        DELETE
+    }
+
+    /** Keeps an address within the 8 KB that proxies allow. The earliest cursors are dropped. */
+    static final int MAX_BACK_CHARACTERS = 3_000;
+
+    private static final EncodedKey NO_PREFIX = new EncodedKey("", "");
+
+    public static final KeysAddress ALL_KEYS =
+            new KeysAddress(NO_PREFIX, "", List.of(), View.NOTHING, null, "");
+
+    /**
+     * Parses a query as it was sent, because a key need not be text. Without a prefix, the list
+     * shows the neighbours of the key.
+     *
+     * @throws IllegalArgumentException if the key or the prefix is too long
+     */
+    public static KeysAddress parse(@Nullable String query) {
+        Map<String, String> fields = fields(query == null ? "" : query);
+        String keyBytes = fields.getOrDefault("key", "");
+        EncodedKey key = keyBytes.isEmpty() ? null : ofBytes(keyBytes);
+        String prefix = fields.get("prefix");
+        String back = fields.getOrDefault("back", "");
+        View view;
+        if (key == null) {
+            view = fields.containsKey("new") ? View.NEW : View.NOTHING;
+        } else {
+            view = fields.containsKey("delete") ? View.DELETE : View.VALUE;
+        }
+        return new KeysAddress(
+                ofBytes(prefix == null ? KeyPart.parentOf(keyBytes) : prefix),
+                fields.getOrDefault("cursor", ""),
+                back.isEmpty() ? List.of() : List.of(back.split("\\.")),
+                view,
+                key,
+                fields.getOrDefault("version", ""));
+    }
+
+    /** Returns the first value of each parameter, with one character for each byte. */
+    private static Map<String, String> fields(String query) {
+        Map<String, String> fields = new HashMap<>();
+        for (String field : new String(query.getBytes(UTF_8), ISO_8859_1).split("&", -1)) {
+            String[] parts = field.split("=", 2);
+            fields.putIfAbsent(
+                    parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], ISO_8859_1));
+        }
+        return fields;
+    }
+
+    /** Converts a key or prefix that has one character for each byte. */
+    static EncodedKey ofBytes(String bytes) {
+        if (bytes.length() > Key.MAX_BYTES) {
+            throw new IllegalArgumentException("A key or a prefix has at most 1,024 bytes.");
+        }
+        return bytes.isEmpty() ? NO_PREFIX : EncodedKey.of(Key.of(bytes.getBytes(ISO_8859_1)));
+    }
+
+    /** Returns the prefix as a user would type it. */
+    public String typedPrefix() {
+        return URLDecoder.decode(prefix.encoded(), UTF_8);
+    }
+
+    /** Returns the first page of another prefix. */
+    public KeysAddress list(EncodedKey other) {
+        return new KeysAddress(other, "", List.of(), View.NOTHING, null, "");
+    }
+
+    public KeysAddress first() {
+        return page("", List.of());
+    }
+
+    public KeysAddress next(String nextCursor) {
+        List<String> earlier = new ArrayList<>(back);
+        if (!cursor.isEmpty()) {
+            earlier.add(cursor);
+        }
+        while (String.join(".", earlier).length() > MAX_BACK_CHARACTERS) {
+            earlier.removeFirst();
+        }
+        return page(nextCursor, earlier);
+    }
+
+    /** Returns the page before this one, or the first page if no earlier cursor is known. */
+    public KeysAddress previous() {
+        return back.isEmpty() ? first() : page(back.getLast(), back.subList(0, back.size() - 1));
+    }
+
+    private KeysAddress page(String pageCursor, List<String> earlier) {
+        return new KeysAddress(prefix, pageCursor, earlier, View.NOTHING, null, "");
+    }
+
+    public KeysAddress open(EncodedKey other) {
+        return beside(View.VALUE, other, "");
+    }
+
+    public KeysAddress closed() {
+        return beside(View.NOTHING, null, "");
+    }
+
+    public KeysAddress newKey() {
+        return beside(View.NEW, null, "");
+    }
+
+    public KeysAddress deletion() {
+        return beside(View.DELETE, key, "");
+    }
+
+    public KeysAddress sibling(String siblingVersion) {
+        return beside(View.VALUE, key, siblingVersion);
+    }
+
+    private KeysAddress beside(View shown, @Nullable EncodedKey shownKey, String shownVersion) {
+        return new KeysAddress(prefix, cursor, back, shown, shownKey, shownVersion);
+    }
+
+    /** Returns the query, with its question mark. */
+    public String query() {
+        StringJoiner query = new StringJoiner("&", "?", "");
+        query.add("prefix=" + prefix.encoded());
+        if (!cursor.isEmpty()) {
+            query.add("cursor=" + EncodedKey.encode(cursor));
+        }
+        if (!back.isEmpty()) {
+            query.add("back=" + EncodedKey.encode(String.join(".", back)));
+        }
+        if (key != null) {
+            query.add("key=" + key.encoded());
+        }
+        if (!version.isEmpty()) {
+            query.add("version=" + EncodedKey.encode(version));
+        }
+        if (view == View.NEW || view == View.DELETE) {
+            query.add(view == View.NEW ? "new" : "delete");
+        }
+        return query.toString();
+    }
+
+    /** Returns the address relative to the dashboard, because a proxy may add a path before it. */
+    @Override
+    public String toString() {
+        return "keys" + query();
+    }
+}

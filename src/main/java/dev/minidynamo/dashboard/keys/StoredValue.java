@@ -1,0 +1,91 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.client.ExportRecord;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.Objects;
+
+/**
+ * A value of a key, as the page shows it.
+ *
+ * @param text the value for the editor, with JSON indented; null if the value is not text
+ * @param expiresAtMillis {@link Cell#NEVER} if the value does not expire
+ */
+public record StoredValue(
+        byte[] bytes,
+        @Nullable String text,
+        String type,
+        long expiresAtMillis,
+        String version,
+        String writer,
+        long writtenMillis) {
+
+    /** Enough to recognise the format of a file. */
+    private static final int HEX_BYTES = 128;
+
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
+
+    static StoredValue of(SiblingValue value) {
+        byte[] bytes = value.bytes();
+        String text = ValueTextDecoder.decode(bytes, value.contentType());
+        return new StoredValue(
+                bytes,
+                text == null ? null : JsonText.indented(text),
+                value.contentType(),
+                Objects.requireNonNullElse(value.expiresAtMillis(), Cell.NEVER),
+                value.version(),
+                value.writer(),
+                value.writtenAtMillis());
+    }
+
+    /** Converts the answer to a read that has found one value. Its ETag is the version. */
+    static StoredValue of(NodeClient.Response read) {
+        String version = Objects.requireNonNull(read.header("ETag")).replace("\"", "");
+        int afterTimestamp = version.indexOf('-');
+        String expires = read.header(ExportRecord.EXPIRES);
+        return of(
+                new SiblingValue(
+                        null,
+                        read.bytes(),
+                        Objects.requireNonNullElse(
+                                read.header("Content-Type"), Cell.DEFAULT_CONTENT_TYPE),
+                        version,
+                        version.substring(afterTimestamp + 1, version.lastIndexOf('-')),
+                        Long.parseLong(version.substring(0, afterTimestamp))
+                                >>> Version.COUNTER_BITS,
+                        expires == null ? null : Long.valueOf(expires)));
+    }
+
+    /** Returns the first bytes in hexadecimal. */
+    public String hex() {
+        String first =
+                HexFormat.ofDelimiter(" ").formatHex(bytes, 0, Math.min(HEX_BYTES, bytes.length));
+        return bytes.length > HEX_BYTES ? first + " …" : first;
+    }
+
+    /**
+     * Says why the value is not the JSON that its type announces; null if there is no such fault.
+     */
+    public @Nullable String jsonProblem() {
+        return text != null && JsonText.isJsonType(type) ? JsonText.problem(text) : null;
+    }
+
+    public String writtenDate() {
+        return DATE.format(Instant.ofEpochMilli(writtenMillis));
+    }
+
+    public String expiryDate() {
+        return DATE.format(Instant.ofEpochMilli(expiresAtMillis));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minidynamo.dashboard.keys;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.store.model.Cell;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The fields of the editor. They are all text, so that a refused form is shown again as it was.
+ *
+ * @param name the key, if it is new
+ * @param value null if the editor has no text, because the value is not text
+ * @param expiry {@link #KEEP}, {@link #NEVER}, {@link #OTHER} or a number of seconds
+ * @param expiresAt the time that {@link #KEEP} keeps, in milliseconds since 1970
+ * @param seconds the time to live for {@link #OTHER}
+ * @param seen the {@link StoredKey#versions} that the user has seen
+ */
+public record ValueForm(
+        String name,
+        @Nullable String value,
+        String type,
+        String expiry,
+        String expiresAt,
+        String seconds,
+        String seen) {
+
+    static final String KEEP = "keep";
+    static final String NEVER = "never";
+    static final String OTHER = "other";
+
+    public ValueForm {
+        name = requireNonNullElse(name, "");
+        type = requireNonNullElse(type, "").strip();
+        expiry = requireNonNullElse(expiry, NEVER);
+        expiresAt = requireNonNullElse(expiresAt, "");
+        seconds = requireNonNullElse(seconds, "").strip();
+        seen = requireNonNullElse(seen, "");
+    }
+
+    /** Returns the editor for a new key, whose name begins with this text. */
+    public static ValueForm ofNewKey(String name) {
+        return new ValueForm(name, "", "", NEVER, "", "", "");
+    }
+
+    /**
+     * Returns the editor for the value with this version. If there is no such value, it proposes a
+     * merge of all values.
+     */
+    public static ValueForm of(StoredKey stored, String version) {
+        StoredValue base = stored.valueOrNewest(version);
+        if (base == null) {
+            return ofNewKey("");
+        }
+        List<StoredValue> merged = stored.value(version).map(List::of).orElse(stored.values());
+        long expiresAt = latestExpiry(merged);
+        return new ValueForm(
+                "",
+                merged.size() > 1 && merged.stream().allMatch(ValueForm::isPlainLine)
+                        ? ConsoleResult.mergedText(
+                                merged.stream()
+                                        .map(StoredValue::text)
+                                        .filter(Objects::nonNull)
+                                        .toList())
+                        : base.text(),
+                base.type(),
+                expiresAt == Cell.NEVER ? NEVER : KEEP,
+                expiresAt == Cell.NEVER ? "" : String.valueOf(expiresAt),
+                "",
+                stored.versions());
+    }
+
+    /** Such values can be merged into a list. For others, the editor begins with the newest. */
+    private static boolean isPlainLine(StoredValue value) {
+        String text = value.text();
+        return text != null
+                && !text.contains("\n")
+                && !JsonText.isJsonType(value.type())
+                && !JsonText.isDocument(text);
+    }
+
+    /** A merged value lives as long as any of its parts would have. */
+    private static long latestExpiry(List<StoredValue> values) {
+        return values.stream()
+                .map(StoredValue::expiresAtMillis)
+                .max(Comparator.comparingLong(at -> at == Cell.NEVER ? Long.MAX_VALUE : at))
+                .orElse(Cell.NEVER);
+    }
+
+    /** Returns this form for a user who has now seen what another client wrote. */
+    public ValueForm havingSeen(StoredKey stored) {
+        return value == null
+                ? of(stored, "")
+                : new ValueForm(name, value, type, expiry, expiresAt, seconds, stored.versions());
+    }
+
+    /** Returns the time that the form can keep, or {@link Cell#NEVER}. */
+    public long keptExpiryMillis() {
+        return expiresAt.matches("\\d{1,18}") ? Long.parseLong(expiresAt) : Cell.NEVER;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.minidynamo.dashboard.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class KeysAddressTest {
+
+    private static KeysAddress followed(KeysAddress link) {
+        return KeysAddress.parse(link.query().substring(1));
+    }
+
+    @Test
+    void theAddressOfAKeyListsItsNeighbours() {
+        KeysAddress address = KeysAddress.parse("key=a%2F%FF:%20b+");
+
+        assertThat(address.key().key().bytes()).containsExactly('a', '/', 0xff, ':', ' ', 'b', ' ');
+        assertThat(address.prefix().encoded()).isEqualTo("a%2F%FF%3A");
+        assertThat(KeyPart.of(address.key()))
+                .extracting(KeyPart::label)
+                .containsExactly("a/", "\\xff:", " b␣");
+        assertThat(followed(address.deletion())).isEqualTo(address.deletion());
+    }
+
+    @Test
+    void previousLeadsBackThroughEveryPage() {
+        KeysAddress first = KeysAddress.parse("prefix=a");
+        KeysAddress second = followed(first.next("c1"));
+        KeysAddress third = followed(second.next("c2"));
+
+        assertThat(followed(third.next("c3")).previous()).isEqualTo(third);
+        assertThat(third.previous()).isEqualTo(second);
+        assertThat(second.previous()).isEqualTo(first);
+    }
+
+    @Test
+    void theWayBackIsLimitedAndThenLeadsToTheFirstPage() {
+        KeysAddress address = KeysAddress.ALL_KEYS;
+        for (int i = 0; i < 10; i++) {
+            address = followed(address.next(String.valueOf(i).repeat(1_366)));
+        }
+
+        assertThat(String.join(".", address.back()))
+                .hasSizeLessThan(KeysAddress.MAX_BACK_CHARACTERS);
+        assertThat(address.previous().cursor()).startsWith("8");
+        assertThat(address.previous().previous().previous()).isEqualTo(KeysAddress.ALL_KEYS);
+    }
+
+    @Test
+    void aKeyOrPrefixThatIsTooLongIsRefused() {
+        assertThat(KeysAddress.parse("key=" + "k".repeat(1_024)).key()).isNotNull();
+        assertThatThrownBy(() -> KeysAddress.parse("key=" + "k".repeat(1_025)))
+                .hasMessageContaining("1,024");
+        assertThatThrownBy(() -> KeysAddress.parse("prefix=" + "é".repeat(513)))
+                .hasMessageContaining("1,024");
+    }
+}

@@ -1,0 +1,533 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+
+import dev.minidynamo.client.KeyExport;
+import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The page Keys in a browser, with 2,000 imported keys and n2 dead. Each test records what it means
+ * to change, and one of the last compares every key in {@code /kv} with these records.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KeysPageIT {
+
+    /** A value, with one character for each byte; {@code expires} is null if it does not. */
+    private record Value(String bytes, String type, String expires) {
+
+        Value with(String text) {
+            return new Value(bytesOf(text), type, expires);
+        }
+    }
+
+    private static final int KEYS = 2_000;
+    private static final String JSON = "application/json";
+    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String LINES = "\r\none\ntwo\r\n\tthree \rZoë</textarea>&amp;\r\n";
+    private static final String SCRIPT =
+            "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/><script>alert(2)</script>";
+    private static final String ODD = "odd/<img src=x onerror=alert(1)>\"'&+%#?{é}🦄";
+    private static final NodeClient HTTP = NodeClient.ofCommand(null);
+
+    /** By percent-encoded key. */
+    private static final Map<String, Value> expected = new TreeMap<>();
+
+    private static RealCluster cluster;
+    private static Chromium chromium;
+    private Page page;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = RealCluster.of(3).flags("--ae-interval=1h").startWithDashboard();
+        chromium = new Chromium();
+        Path file = Files.write(cluster.folder().resolve("keys.jsonl"), lines());
+        command("import", "--url=" + cluster.url("n1"), file.toString());
+        // An import gives a time to live in whole seconds, so the times are read from the cluster.
+        expected.replaceAll((key, value) ->
+                value.expires == null
+                        ? value
+                        : new Value(value.bytes, value.type, stored(key).expires));
+        assertThat(cluster.put("n1", "cart/ann", "milk, bread")).isEqualTo(204);
+        assertThat(cluster.put("n3", "cart/ann", "milk, eggs")).isEqualTo(204);
+        cluster.kill("n2");
+        cluster.awaitDown("n1", "n2");
+        cluster.awaitDown("n3", "n2");
+    }
+
+    private static List<String> lines() {
+        expect("text/lines", LINES, TEXT);
+        expect("text/empty", "", TEXT);
+        expect("text/broken", "{\"a\":", JSON);
+        expect("text/long", "0123456789abcde\n".repeat(1 << 16), TEXT);
+        expect("page.html", SCRIPT, "text/html");
+        expect("page.svg", SCRIPT, "image/svg+xml");
+        for (String key : List.of(ODD, "twin", "twin ", "twin  ", "twin\u200B", "twin\n")) {
+            expect(key, "of " + key, TEXT);
+        }
+        expected.put("text%2Flatin", new Value("Zoë", "text/plain; charset=ISO-8859-1", "soon"));
+        expected.put("odd%2F%FF%00", new Value("bytes", TEXT, null));
+        for (int i = 0; expected.size() < KEYS; i++) {
+            String user = "user%%2F%03d%%2F".formatted(i);
+            String profile =
+                    "{\"id\":%d0000000000000000001,\"rate\":1.10,\"plan\":\"free\"}"
+                            .formatted(i + 1);
+            expected.put(user + "profile", new Value(profile, JSON, "soon"));
+            expected.put(user + "avatar", new Value("\u0089PNG\0\u00ff" + i, "image/png", null));
+            expected.put(user + "name", new Value("name " + i, "text/plain", null));
+        }
+        List<String> lines = new ArrayList<>();
+        expected.forEach((key, value) -> {
+            var line =
+                    JsonMapper.shared()
+                            .createObjectNode()
+                            .put("keyEncoded", key)
+                            .put("contentType", value.type);
+            line.put("valueBase64", value.bytes.getBytes(ISO_8859_1));
+            if (value.expires != null) {
+                line.put(
+                        "expiresAtMillis",
+                        System.currentTimeMillis() + Duration.ofDays(7).toMillis());
+            }
+            lines.add(line.toString());
+        });
+        return lines;
+    }
+
+    @AfterAll
+    static void end() {
+        chromium.close();
+        cluster.close();
+    }
+
+    @AfterEach
+    void noScriptFailedOrOpenedADialog() {
+        chromium.closePages();
+        assertThat(chromium.foreignRequests()).isEmpty();
+        assertThat(chromium.scriptErrors()).isEmpty();
+    }
+
+    @Test
+    void keysAreFoundByPrefixAndByTheirPartsForwardsAndBack() {
+        open("");
+        page.locator(".prefixes").getByText("user/").click();
+        seen(rows().first()).hasText("user/000/avatar");
+        seen(rows()).hasCount(25);
+        page.locator("#next").click();
+        page.locator("#next").click();
+        seen(rows().first()).hasText("user/016/profile");
+        page.locator("#previous").click();
+        seen(rows().first()).hasText("user/008/name");
+        rows().first().click();
+        page.locator("#key h2").getByText("008/").click();
+        seen(rows()).hasCount(3);
+
+        find("twin");
+        seen(rows())
+                .hasText(new String[] {"twin", "twin\\x0a", "twin␣", "twin␣␣", "twin\\u{200B}"});
+        find("nothing");
+        seen(page.locator("#key-list .empty")).hasText("No key begins with this prefix.");
+    }
+
+    @Test
+    void anEditKeepsTypeAndExpiryAndTheListKeepsItsPlace() {
+        open("prefix=user/3");
+        page.locator("#next").click();
+        rows().getByText("user/310/profile").click();
+        String formatted =
+                "{\n  \"id\": 3110000000000000000001,\n  \"rate\": 1.10,\n  \"plan\": \"free\"\n}";
+        seen(editor()).hasValue(formatted);
+        seen(page.locator("#key-expiry option:checked")).hasText("as before, in 6 d");
+
+        editor().fill(formatted.replace("free", "tëam"));
+        save("Saved.");
+
+        change("user/310/profile", formatted.replace("free", "tëam"));
+        seen(rows().first()).hasText("user/308/name");
+        seen(copyOn("n1").locator(".copy")).hasText("this value");
+        seen(copyOn("n3").locator(".copy")).hasText("this value");
+        seen(copyOn("n2")).containsText("not known");
+        seen(copyOn("n2")).containsText("A hint for it waits on");
+        seen(page.locator("#key-copies .tag")).hasText("hint for n2: this value");
+        assertThat(violations(page)).isEmpty();
+
+        page.locator("#delete").click();
+        seen(page.locator(".deletion")).containsText("Delete user/310/profile?");
+        assertThat(violations(page)).isEmpty();
+        page.getByText("Cancel").click();
+        rows().getByText("user/311/name").click();
+        page.locator("#delete").click();
+        page.locator("#delete-confirmed").click();
+
+        expected.remove("user%2F311%2Fname");
+        seen(message()).hasText("Deleted user/311/name.");
+        seen(rows().first()).hasText("user/308/name");
+        seen(rows().getByText("user/311/name")).hasCount(0);
+    }
+
+    @Test
+    void savingWithoutAnEditWritesNothing() {
+        for (String key :
+                List.of(
+                        "text/lines",
+                        "text/empty",
+                        "text/broken",
+                        "text/latin",
+                        "text/long",
+                        "user/001/profile",
+                        "user/001/avatar",
+                        ODD)) {
+            openKey(key);
+            save("Nothing has changed, so nothing was written.");
+        }
+    }
+
+    @Test
+    void editsKeepCharsetsAndLineEndsWithoutJavaScriptToo() {
+        page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/keys?key=text/latin",
+                        new Browser.NewContextOptions().setJavaScriptEnabled(false));
+        editor().fill("Zoë €");
+        save("ISO-8859-1 cannot store");
+        seen(editor()).hasValue("Zoë €");
+        editor().fill("Zoë é");
+        save("Saved.");
+        expected.compute("text%2Flatin", (_, old) -> new Value("Zoë é", old.type, old.expires));
+
+        rows().getByText("text/lines").click();
+        editor().fill(editor().inputValue().replace("two", "2"));
+        save("Saved.");
+        change("text/lines", LINES.replace("two", "2"));
+
+        find("odd/");
+        rows().getByText("odd/\\xff\\x00").click();
+        editor().fill("new bytes");
+        save("Saved.");
+        expected.compute("odd%2F%FF%00", (_, old) -> old.with("new bytes"));
+    }
+
+    @Test
+    void invalidJsonAndAnotherClientsWriteArePointedOutAndTheTextStays() {
+        openKey("user/400/profile");
+        editor().fill("{\"mine\": }");
+        save("This is not valid JSON at line 1");
+        seen(editor()).hasValue("{\"mine\": }");
+
+        cluster.put("n3", "user/400/profile", "theirs");
+        seen(copyOn("n1")).containsText("not what this page shows");
+        editor().fill("{\"mine\": 1}");
+        save("This key was written since you opened it.");
+        seen(page.locator(".stored .value")).hasText("theirs");
+        seen(editor()).hasValue("{\"mine\": 1}");
+        assertThat(cluster.get("n1", "user/400/profile")).isEqualTo("theirs");
+        assertThat(violations(page)).isEmpty();
+        seen(page.locator("#save")).hasText("Overwrite");
+        save("Saved.");
+
+        editor().fill("{");
+        save("This is not valid JSON");
+        page.getByText("Save anyway").click();
+        seen(message().first()).hasText("Saved.");
+        change("user/400/profile", "{");
+
+        page.locator("#delete").click();
+        cluster.send(
+                "PUT", cluster.url("n1") + "/kv/user/400/profile", "later", "Content-Type", TEXT);
+        page.locator("#delete-confirmed").click();
+        seen(message()).containsText("This key was written since you opened it.");
+        expect("user/400/profile", "later", TEXT);
+    }
+
+    @Test
+    void aNewKeyTakesTextOrAFileAndOverwritesNothingUnasked() throws IOException {
+        open("prefix=new/");
+        page.locator("#new-key").click();
+        page.locator("#key-name").fill("new/text ");
+        editor().fill("a\nb");
+        page.locator("#key-expiry").selectOption("other");
+        page.locator("#key-seconds").fill("7200");
+        assertThat(violations(page)).isEmpty();
+        long earliest = System.currentTimeMillis() + 7_200_000;
+        save("Saved.");
+        String expires = stored("new%2Ftext%20").expires;
+        assertThat(Long.parseLong(expires))
+                .isBetween(earliest, System.currentTimeMillis() + 7_200_000);
+        expected.put("new%2Ftext%20", new Value("a\nb", TEXT, expires));
+        seen(page.locator("#key h2")).hasText("new/text␣");
+
+        page.locator("#new-key").click();
+        page.locator("#key-name").fill("twin");
+        save("This key already has a value.");
+
+        byte[] file = new byte[1 << 20];
+        file[7] = -1;
+        open("new");
+        page.locator("#key-name").fill("new/file");
+        page.locator("#key-file")
+                .setInputFiles(
+                        new FilePayload("a.pdf", "application/pdf", new byte[file.length + 1]));
+        save("n1 says:");
+        page.getByLabel("Choose the file again")
+                .setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        save("Saved.");
+        expected.put(
+                "new%2Ffile", new Value(new String(file, ISO_8859_1), "application/pdf", null));
+        assertThat(download(page.getByText("Download")).path()).hasBinaryContent(file);
+    }
+
+    @Test
+    void storedPagesNeverRun() {
+        for (String key : List.of("page.html", "page.svg")) {
+            openKey(key);
+            seen(editor()).hasValue(SCRIPT);
+            Download file = download(page.getByText("Download"));
+            assertThat(file.suggestedFilename()).isEqualTo(key);
+            assertThat(file.path()).hasContent(SCRIPT);
+            page.locator("#delete").click();
+            seen(page.locator(".stored .value")).hasText(SCRIPT);
+        }
+        openKey(ODD);
+        seen(page.locator("#key h2")).hasText(ODD);
+        seen(page.locator("main img")).hasCount(0);
+    }
+
+    @Test
+    void theSiblingsOfACartAreMergedOrDeleted() {
+        openKey("cart/ann");
+        page.setViewportSize(360, 740);
+        seen(page.locator(".stored .value")).hasText(new String[] {"milk, bread", "milk, eggs"});
+        seen(copyOn("n3").locator(".copy")).hasText("both values");
+        seen(editor()).hasValue("milk, bread, eggs");
+        assertThat(violations(page)).isEmpty();
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+        save("Saved.");
+        assertThat(cluster.get("n3", "cart/ann")).isEqualTo("milk, bread, eggs");
+
+        cluster.put("n3", "cart/ann", "tea");
+        page.reload();
+        page.getByText("Start from this one").last().click();
+        seen(editor()).hasValue("tea");
+        save("Saved.");
+        assertThat(cluster.get("n3", "cart/ann")).isEqualTo("tea");
+
+        cluster.put("n3", "cart/ann", "jam");
+        page.locator("#delete").click();
+        seen(page.locator(".deletion")).containsText("with both values?");
+        page.locator("#delete-confirmed").click();
+        seen(message()).hasText("Deleted cart/ann.");
+        assertThat(cluster.get("n3", "cart/ann")).isNull();
+    }
+
+    @Test
+    void lookingRepairsNothing() {
+        cluster.send(
+                "POST",
+                cluster.url("n1") + "/internal/put",
+                "{\"key\":\"user/500/name\",\"value\":\"bmV3\"}");
+        expect("user/500/name", "new", "application/octet-stream");
+
+        openKey("user/500/name");
+        seen(editor()).hasValue("new");
+        assertThat(download(page.getByText("Download")).path()).hasContent("new");
+        page.reload();
+
+        seen(copyOn("n3").locator(".note")).hasText("old");
+        seen(copyOn("n3").locator(".copy")).hasText("name 500");
+        cluster.get("n1", "user/500/name");
+        seen(copyOn("n3").locator(".copy")).hasText("this value");
+    }
+
+    @Test
+    void anExportIsTheFileOfTheCommand() throws IOException {
+        open("prefix=user/1");
+
+        Download export = download(page.locator("#export"));
+
+        String printed = command("export", "--url=" + cluster.url("n3"), "--prefix=user/1");
+        assertThat(export.suggestedFilename()).isEqualTo("keys-user-1.jsonl");
+        assertThat(Files.readAllLines(export.path()))
+                .hasSize(300)
+                .isEqualTo(printed.lines().filter(line -> line.startsWith("{")).toList());
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void theClusterHasExactlyTheExpectedKeysBytesTypesAndExpiries() {
+        assertThat(read("?limit=10000").as(KeyPage.class).keys())
+                .filteredOn(key -> !key.key().startsWith("cart/"))
+                .hasSameSizeAs(expected.keySet());
+        expected.entrySet().parallelStream()
+                .forEach(key ->
+                        assertThat(stored(key.getKey()))
+                                .as(key.getKey())
+                                .isEqualTo(key.getValue()));
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void withOneNodeLeftExportsBreakOffVisiblyAndASaveKeepsItsText() throws IOException {
+        String large = "x".repeat(100_000); // together more than the buffers of a connection hold
+        IntStream.range(0, 120).parallel().forEach(i -> cluster.put("n1", "large/" + i, large));
+        try (Socket first = stalledExport();
+                Socket _ = stalledExport()) {
+            open("prefix=twin");
+            page.locator("#export").click();
+            seen(message()).containsText("2 exports are running");
+
+            cluster.kill("n3");
+
+            String rest = new String(first.getInputStream().readAllBytes(), ISO_8859_1);
+            assertThat(rest.stripTrailing())
+                    .endsWith(KeyExport.BROKEN_OFF.strip()); // no last chunk
+        }
+
+        open("prefix=twin&key=twin");
+        seen(message()).containsText("may be old or incomplete");
+        seen(rows()).hasCount(5);
+        editor().fill("my text");
+        save("n1 says:");
+        seen(editor()).hasValue("my text");
+        assertThat(cluster.log("agent")).doesNotContain("Exception");
+    }
+
+    /** Begins an export, and stops reading it after its first bytes. */
+    private static Socket stalledExport() throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(1 << 16);
+        socket.setSoTimeout(60_000);
+        socket.connect(
+                new InetSocketAddress("127.0.0.1", URI.create(cluster.dashboardUrl()).getPort()));
+        socket.getOutputStream()
+                .write(
+                        "GET /keys/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                                .getBytes(UTF_8));
+        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        return socket;
+    }
+
+    private void open(String query) {
+        String url = cluster.dashboardUrl() + "/keys?" + query;
+        if (page == null) {
+            page = chromium.open(url);
+        } else {
+            page.navigate(url);
+        }
+    }
+
+    private void openKey(String key) {
+        open("key=" + EncodedKey.encode(key));
+    }
+
+    private void find(String prefix) {
+        page.locator("#prefix").fill(prefix);
+        page.locator("#prefix").press("Enter");
+    }
+
+    private void save(String answer) {
+        page.waitForResponse(
+                response -> response.request().method().equals("POST"),
+                page.locator("#save")::click);
+        seen(message().first()).containsText(answer);
+    }
+
+    private Download download(Locator link) {
+        return page.waitForDownload(link::click);
+    }
+
+    private Locator rows() {
+        return page.locator("#key-list tbody th");
+    }
+
+    private Locator editor() {
+        return page.locator("#key-value");
+    }
+
+    private Locator message() {
+        return page.locator("#key .message");
+    }
+
+    private Locator copyOn(String node) {
+        return page.locator("#key-copies [data-node=" + node + "]");
+    }
+
+    private static String bytesOf(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    private static void expect(String key, String text, String type) {
+        expected.put(EncodedKey.encode(key), new Value(bytesOf(text), type, null));
+    }
+
+    /** Expects another text with the same type and expiry. */
+    private static void change(String key, String text) {
+        expected.compute(EncodedKey.encode(key), (_, old) -> old.with(text));
+    }
+
+    private static Value stored(String encodedKey) {
+        NodeClient.Response answer = read("?key=" + encodedKey);
+        return new Value(
+                new String(answer.bytes(), ISO_8859_1),
+                answer.header("Content-Type"),
+                answer.header("Dynamo-Expires"));
+    }
+
+    private static NodeClient.Response read(String query) {
+        try {
+            return HTTP.send("GET", cluster.url("n3"), "/kv" + query, null, Duration.ofSeconds(30));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a command of the program, and returns what it has printed. */
+    private static String command(String... arguments) throws IOException {
+        Path log = cluster.folder().resolve(arguments[0] + ".log");
+        RealProcess process =
+                RealProcess.startFast(ClusterPlan.JVM_FLAGS, List.of(arguments), Map.of(), log);
+        cluster.await("the command has ended", Duration.ofMinutes(3), () -> !process.alive());
+        assertThat(process.exitStatus()).as(Files.readString(log)).isZero();
+        return Files.readString(log);
+    }
+}
