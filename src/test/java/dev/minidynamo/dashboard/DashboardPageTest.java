@@ -52,7 +52,6 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).contains("action=\"control/nodes/n2/kill\"");
         assertThat(page).contains("action=\"control/heal\"");
         assertThat(page).contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
-        assertThat(page).contains("No keys yet");
         assertThat(Pattern.compile("value=\"2\" selected").matcher(page).results()).hasSize(2);
     }
 

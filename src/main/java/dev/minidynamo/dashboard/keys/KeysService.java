@@ -183,7 +183,7 @@ public class KeysService {
         ClusterSnapshot snapshot = poller.snapshot();
         CopyPoller copies = new CopyPoller(http); // not the live table's, which would get a row
         copies.choose(key.key());
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
             snapshot.nodes().stream()
                     .filter(NodeSnapshot::answering)
                     .map(NodeSnapshot::view)
