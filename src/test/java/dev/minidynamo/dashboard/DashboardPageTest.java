@@ -52,7 +52,7 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).contains("action=\"control/nodes/n2/kill\"");
         assertThat(page).contains("action=\"control/heal\"");
         assertThat(page).contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
-        assertThat(Pattern.compile("value=\"2\" selected").matcher(page).results()).hasSize(2);
+        assertThat(Pattern.compile("value=\"2\"[^>]* selected").matcher(page).results()).hasSize(2);
     }
 
     @Test
