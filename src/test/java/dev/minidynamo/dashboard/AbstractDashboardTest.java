@@ -81,8 +81,11 @@ abstract class AbstractDashboardTest {
     @Autowired ClusterPoller poller;
     @Autowired FakeNodes nodes;
 
+    /** All subclasses share the nodes. */
     @BeforeEach
-    void theNodesHaveAnswered() {
+    void theNodesAreEmptyAndHaveAnswered() {
+        nodes.all().forEach(node -> node.values.clear());
+        poller.look();
         await().until(() -> poller.snapshot().up() == 3);
     }
 

@@ -7,7 +7,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
@@ -20,14 +19,6 @@ class BigScreenControllerTest extends AbstractDashboardTest {
                 .header("Origin", "http://localhost")
                 .param("operation", operation)
                 .param("key", key);
-    }
-
-    /** The other tests of the page share the nodes, and expect them to be empty. */
-    @AfterEach
-    void removeTheKeys() {
-        nodes.all()
-                .forEach(node -> node.values.keySet().removeIf(key -> key.startsWith("screen-")));
-        poller.look();
     }
 
     @Test
