@@ -18,6 +18,7 @@ import dev.minidynamo.store.model.Bytes;
 
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 
 /** The house rules that a machine can check. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ArchitectureTest {
 
     private static final Path SOURCES = Path.of("src/main/java");

@@ -69,7 +69,7 @@ public record ConsoleForm(
         if (valueRequired && value.isEmpty()) {
             throw new IllegalArgumentException(
                     "The field Value is empty, so nothing was stored. The page Keys can store an"
-                        + " empty value.");
+                            + " empty value.");
         }
         return format.parse(value, contentType());
     }

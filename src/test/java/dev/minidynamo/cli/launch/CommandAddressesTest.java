@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /** Commands that get another address than the one at which nodes reach each other. */
+@Tag("slow")
 class CommandAddressesTest extends CommandLineFixture {
 
     /** A node that answers every request, in a ring whose addresses lead nowhere from here. */

@@ -8,6 +8,7 @@ import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.store.model.ClusterConfig;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What keeps a node that is started with {@code --join} from starting. */
+@Tag("slow")
 class JoinTest extends CommandLineFixture {
 
     private static final String RING =

@@ -15,6 +15,7 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Every setting, given in every way, and the value that the program then has. */
+@Tag("slow")
 class SettingSourcesTest {
 
     private static final CommandLine PROGRAM = MainCommand.commandLine(MiniDynamoApplication.class);

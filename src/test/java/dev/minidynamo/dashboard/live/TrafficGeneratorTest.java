@@ -15,6 +15,7 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A run of five turns, which reads and writes each of the five keys once. */
+@Tag("slow")
 class TrafficGeneratorTest {
 
     private final FakeNodes nodes = new FakeNodes();
