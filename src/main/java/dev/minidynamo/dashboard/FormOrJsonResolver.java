@@ -4,11 +4,13 @@ import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
+import org.springframework.web.server.ResponseStatusException;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +45,16 @@ final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
         if (parameter.hasParameterAnnotation(FormOrJson.class)) {
             addJsonFields((HttpServletRequest) request.getNativeRequest(), fields);
         }
-        return JsonMapper.shared().convertValue(fields, parameter.getParameterType());
+        try {
+            return JsonMapper.shared().convertValue(fields, parameter.getParameterType());
+        } catch (JacksonException e) {
+            String field =
+                    e.getPath().isEmpty()
+                            ? "A field"
+                            : "The field " + e.getPath().getFirst().getPropertyName();
+            throw new ResponseStatusException(
+                    HttpStatus.BAD_REQUEST, field + " has an invalid value.");
+        }
     }
 
     private static void addJsonFields(HttpServletRequest request, Map<String, String> fields)

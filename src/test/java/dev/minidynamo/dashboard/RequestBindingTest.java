@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,15 @@ class RequestBindingTest extends AbstractDashboardTest {
     })
     void anUnknownParameterIsIgnored(String path, String name) throws Exception {
         assertThat(body(get(path).param(name, "stray-text"))).doesNotContain("stray-text");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/, keptExpiry", "/lookup, keptExpiry", "/big-screen, valueRequired"})
+    void aValueOfTheWrongTypeIsRefused(String path, String name) throws Exception {
+        mvc.perform(get(path).param(name, "stray-text"))
+                .andExpect(status().isBadRequest())
+                .andExpect(
+                        jsonPath("$.detail").value("The field " + name + " has an invalid value."));
     }
 
     @Test
