@@ -389,7 +389,7 @@ components:
       name: repair
       in: query
       description: With `false`, the read repairs no replica. It is then sloppy.
-      schema: { type: boolean, default: true }
+      schema: { type: boolean }
     explain:
       name: explain
       in: query

@@ -112,7 +112,7 @@ class ExportIT extends CommandLineFixture {
                 """;
         assertThat(take(from, line)).isZero();
         assertThat(take(from, line)).isZero();
-        assertThat(exported(from, "cart/")).isEqualTo(line);
+        assertThat(exported(from, "cart/ann")).isEqualTo(line);
     }
 
     @Test

@@ -25,6 +25,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -319,6 +321,9 @@ class ContractIT {
      * The greatest time, since with a short one the answer would depend on how busy the machine is.
      */
     private String whole(Map<String, Object> schema) {
+        if ("int64".equals(schema.get("format"))) { // a time of expiry
+            return String.valueOf(Instant.now().plus(Duration.ofHours(1)).toEpochMilli());
+        }
         int least = ((Number) schema.get("minimum")).intValue();
         int most = ((Number) schema.getOrDefault("maximum", 3)).intValue(); // N of this cluster
         int chosen = least + random.nextInt(most - least + 1);
