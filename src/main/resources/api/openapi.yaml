@@ -11,7 +11,12 @@ info:
     a bare `+` is refused. A parameter that is not listed is refused too.
 
     If a node requires no token, it accepts only the host names of its cluster, and no requests from pages of other web sites.
-    A request with a transfer coding other than `chunked` gets 501.
+    A request with a transfer coding other than `chunked` gets 501. A `Range` is ignored. `server.compression.enabled` compresses
+    lists of keys and other answers, but no values, because their `ETag` would change. Browsers run no script in a stored page
+    (`Content-Security-Policy: sandbox`).
+
+    The dashboard passes `/kv` on to a node that is up, and waits for the request's `timeout` and 0.8 s more. If the node does not answer,
+    a read goes to the next node, and so does a write that was not sent. A write that may have reached the node gets 502, and may still appear.
   license:
     name: MIT
     identifier: MIT
@@ -264,7 +269,7 @@ paths:
     get:
       tags: [looking inside]
       operationId: healthInDetail
-      summary: Show the health, with the components quorum, storage, hints and clock
+      summary: Show the health, with its components, such as quorum, storage and clock
       security: []
       responses:
         "200": { $ref: "#/components/responses/Health" }
@@ -417,7 +422,9 @@ components:
     ifModifiedSince:
       name: If-Modified-Since
       in: header
-      description: The `Last-Modified` of the version that the client has. Ignored if `If-None-Match` is sent, or if it is not a date.
+      description: >-
+        The `Last-Modified` of the version that the client has. Dates are only exact to the second, so a date that was returned within
+        two seconds of the write may get the value again, and not 304. Ignored if `If-None-Match` is sent, or if it is not a date.
       schema: { type: string }
     ifUnmodifiedSince:
       name: If-Unmodified-Since
