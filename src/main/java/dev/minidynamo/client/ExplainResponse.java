@@ -24,7 +24,7 @@ public record ExplainResponse(
         int required,
         @Nullable String consistency,
         long latencyMicros,
-        @Nullable String outcome,
+        @Nullable RequestOutcome outcome,
         @Nullable String why,
         @Nullable Integer acknowledged,
         @Nullable String contentType,

@@ -24,6 +24,9 @@ import javax.net.ssl.SSLContext;
  */
 public final class NodeClient {
 
+    /** The header with the versions that a client has read, and that its write replaces. */
+    public static final String CONTEXT_HEADER = "Dynamo-Context";
+
     /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -160,7 +163,7 @@ public final class NodeClient {
             request.method(method, BodyPublishers.ofByteArray(body.bytes()));
             header(request, "Content-Type", body.contentType());
         }
-        header(request, "Dynamo-Context", context);
+        header(request, CONTEXT_HEADER, context);
         boolean needsApiToken =
                 path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
         String token = needsApiToken ? apiToken : secret;

@@ -28,11 +28,6 @@ final class FailoverClient implements ClusterReader {
     /** The response header that lists what each replica did. */
     static final String REPLICAS = "Dynamo-Replicas";
 
-    /**
-     * The header with a context: the versions that a client has read and that its write replaces.
-     */
-    static final String CONTEXT = "Dynamo-Context";
-
     static final int MULTIPLE_CHOICES = 300;
 
     static final int NOT_FOUND = 404;
@@ -259,7 +254,7 @@ final class FailoverClient implements ClusterReader {
             Thread.sleep(RETRY_DELAY_MILLIS);
             // Some replicas may have stored a write that failed. With this context, all later
             // attempts replace that write instead of adding a second value.
-            String context = answer.header(CONTEXT);
+            String context = answer.header(NodeClient.CONTEXT_HEADER);
             next = context == null ? next : next.replacing(context);
             answer = send(next);
         }

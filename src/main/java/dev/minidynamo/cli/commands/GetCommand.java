@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.NodeClient;
+
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
@@ -53,7 +55,7 @@ public final class GetCommand extends AbstractKeyCommand {
 
     private int printSiblings(FailoverClient.ServerResponse response) {
         JsonNode values = response.json().path("values");
-        String context = response.header(FailoverClient.CONTEXT);
+        String context = response.header(NodeClient.CONTEXT_HEADER);
         ObjectNode result = newJsonObject().put("found", true).put("url", response.url());
         json(result.set("values", values).put("context", context));
         for (JsonNode value : values) {
@@ -77,7 +79,7 @@ public final class GetCommand extends AbstractKeyCommand {
                         .put("contentType", response.header("Content-Type"))
                         .put("consistency", response.header("Dynamo-Consistency"))
                         .put("replicas", response.header(FailoverClient.REPLICAS));
-        String context = response.header(FailoverClient.CONTEXT);
+        String context = response.header(NodeClient.CONTEXT_HEADER);
         return (context == null ? result : result.put("context", context))
                 .put("valueBase64", response.bytes());
     }

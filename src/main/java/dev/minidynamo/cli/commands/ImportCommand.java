@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ExportRecord;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.OrderedExecutor;
 import dev.minidynamo.server.config.CommandException;
 
@@ -158,13 +159,14 @@ public final class ImportCommand extends AbstractClientCommand {
             }
             // If the key keeps siblings, the first write replaces the old values, because it has
             // their context. The other writes have no context, so they add values.
-            first = first.replacing(present.header(FailoverClient.CONTEXT));
+            first = first.replacing(present.header(NodeClient.CONTEXT_HEADER));
         }
         nodes.sendWithRetries(first);
         for (FailoverClient.Call put : puts.subList(1, puts.size())) {
             nodes.sendWithRetries(put);
         }
-        if (puts.size() > 1 && nodes.sendWithRetries(head).header(FailoverClient.CONTEXT) == null) {
+        if (puts.size() > 1
+                && nodes.sendWithRetries(head).header(NodeClient.CONTEXT_HEADER) == null) {
             throw new CommandException(
                     "this cluster keeps only the last of the key's "
                             + puts.size()

@@ -57,11 +57,12 @@ final class AnswerExplainer {
             return Outcome.FAILED;
         }
         return switch (response.outcome()) {
-            case "written" -> form.puts() ? Outcome.STORED : Outcome.DELETED;
-            case "found" -> missedWrite(response).isPresent() ? Outcome.OLD : Outcome.FOUND;
-            case "not found" -> Outcome.NOT_FOUND;
-            case "indeterminate", "disk full" -> Outcome.UNCERTAIN;
-            case null, default -> Outcome.REFUSED;
+            case WRITTEN -> form.puts() ? Outcome.STORED : Outcome.DELETED;
+            case FOUND -> missedWrite(response).isPresent() ? Outcome.OLD : Outcome.FOUND;
+            case NOT_FOUND -> Outcome.NOT_FOUND;
+            case INDETERMINATE, DISK_FULL -> Outcome.UNCERTAIN;
+            case CONFLICT, REJECTED, UNAVAILABLE, UNKNOWN -> Outcome.REFUSED;
+            case null -> Outcome.REFUSED;
         };
     }
 

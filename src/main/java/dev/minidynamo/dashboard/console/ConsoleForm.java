@@ -87,7 +87,7 @@ public record ConsoleForm(
     String curl(String server, boolean withToken) {
         String curl = withToken ? "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\" " : "curl ";
         if (!reads() && !context.isEmpty()) {
-            curl += "-H " + quoted("Dynamo-Context: " + context) + " ";
+            curl += "-H " + quoted(NodeClient.CONTEXT_HEADER + ": " + context) + " ";
         }
         String url = quoted(server + path());
         if (!puts()) {

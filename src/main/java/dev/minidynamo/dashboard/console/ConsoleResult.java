@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.ExplainResponse.Replica;
 import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -82,11 +83,13 @@ public record ConsoleResult(
 
     /** Returns what the next Put of the key can keep: what a read has found, or a put has kept. */
     public KeptMetadata kept(ConsoleForm form) {
-        if (form.reads() && response != null && "found".equals(response.outcome())) {
+        if (form.reads() && response != null && response.outcome() == RequestOutcome.FOUND) {
             return KeptMetadata.of(response, form.format());
         }
         boolean gone =
-                form.deletes() ? good : response != null && "not found".equals(response.outcome());
+                form.deletes()
+                        ? good
+                        : response != null && response.outcome() == RequestOutcome.NOT_FOUND;
         return gone ? KeptMetadata.NONE : form.kept();
     }
 
@@ -205,7 +208,9 @@ public record ConsoleResult(
      */
     private static boolean mayBeOld(
             ExplainResponse response, ClusterConfig config, int unreachable) {
-        boolean read = List.of("found", "not found").contains(String.valueOf(response.outcome()));
+        boolean read =
+                response.outcome() == RequestOutcome.FOUND
+                        || response.outcome() == RequestOutcome.NOT_FOUND;
         long answeringOwners =
                 answered(response).stream().filter(replica -> replica.standsFor() == null).count();
         return read
@@ -226,7 +231,7 @@ public record ConsoleResult(
         }
         int values = response.siblings().size();
         String found = values > 1 ? values + " concurrent values" : "Newest value";
-        return "found".equals(response.outcome())
+        return response.outcome() == RequestOutcome.FOUND
                 ? "%s of %s. %s, so this may be old.".formatted(found, answering, others)
                 : "No value on %s. %s, %s may have one."
                         .formatted(answering, others, unreachable.isEmpty() ? "and" : "which");
@@ -239,23 +244,23 @@ public record ConsoleResult(
                 DisplayFormat.count(
                         good(response), fallbacks(response).isEmpty() ? "replica" : "node");
         return switch (response.outcome()) {
-            case "written" ->
+            case WRITTEN ->
                     "%s on %s (W=%d).".formatted(capitalize(done), acks, response.required());
-            case "found" ->
+            case FOUND ->
                     response.siblings().size() > 1
                             ? response.siblings().size() + " concurrent values."
                             : "Found. %s answered (R=%d).".formatted(acks, response.required());
-            case "not found" ->
+            case NOT_FOUND ->
                     "No value is stored under this key. %s answered (R=%d)."
                             .formatted(acks, response.required());
-            case "conflict", "rejected" -> "Refused: %s. Nothing was %s.".formatted(why, done);
-            case "indeterminate" ->
+            case CONFLICT, REJECTED -> "Refused: %s. Nothing was %s.".formatted(why, done);
+            case INDETERMINATE ->
                     "%s on %s, but W=%d. The write may still take effect later."
                             .formatted(capitalize(done), acks, response.required());
-            case "disk full" ->
+            case DISK_FULL ->
                     "%s on %s, but W=%d. The others have no space left."
                             .formatted(capitalize(done), acks, response.required());
-            case "unavailable" ->
+            case UNAVAILABLE ->
                     response.replicas().stream().allMatch(replica -> replica.kind().isSkipped())
                             ? "Refused: too few of the key's replicas can be reached (R=%d)."
                                     .formatted(response.required())

@@ -128,7 +128,8 @@ public class KeysService {
                     case HTTP_NOT_FOUND -> List.of();
                     default -> throw answer.failure();
                 };
-        String context = Objects.requireNonNullElse(answer.http.header("Dynamo-Context"), "");
+        String context =
+                Objects.requireNonNullElse(answer.http.header(NodeClient.CONTEXT_HEADER), "");
         return new StoredKey(key, answer.node, values, context, caveat);
     }
 

@@ -288,7 +288,7 @@ public final class TrafficGenerator {
 
     /** Returns the context of a read, which is empty unless the key keeps siblings. */
     private static String context(Response read) {
-        return Objects.requireNonNullElse(read.header("Dynamo-Context"), "");
+        return Objects.requireNonNullElse(read.header(NodeClient.CONTEXT_HEADER), "");
     }
 
     /**

@@ -271,7 +271,7 @@ final class FailureScenarios {
         checkRefused(cluster, during.get());
         cluster.await(
                 "a write to be refused before it is sent to any replica",
-                () -> during.get().outcome().equals("rejected"));
+                () -> during.get().rejected());
         checkRefused(cluster, during.get());
 
         cluster.step("Start one node and write again");
@@ -290,7 +290,7 @@ final class FailureScenarios {
         cluster.check(
                 write.status() == 503,
                 "The write was answered with " + write.status() + " instead of 503.");
-        boolean sent = !write.outcome().equals("rejected");
+        boolean sent = !write.rejected();
         String counts = sent ? write.counts() + " acknowledged" : "nothing was sent";
         cluster.evidence("503, " + counts + ", after " + DisplayFormat.micros(write.micros()));
     }

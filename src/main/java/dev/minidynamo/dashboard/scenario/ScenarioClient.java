@@ -5,6 +5,7 @@ import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
@@ -37,11 +38,19 @@ class ScenarioClient {
     /** Longer than a node's own deadline, so that the scenario sees the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The result of a write; the status is 0 if there was no answer. */
+    /**
+     * The result of a write; the status is 0 if there was no answer.
+     *
+     * @param outcome the word of a {@link RequestOutcome}, or the reason why there is none
+     */
     record Write(int status, String version, String outcome, String counts, long micros) {
 
         boolean acknowledged() {
             return status >= 200 && status < 300;
+        }
+
+        boolean rejected() {
+            return outcome.equals(RequestOutcome.REJECTED.word());
         }
     }
 
@@ -95,7 +104,7 @@ class ScenarioClient {
         ExplainResponse response = answer.as(ExplainResponse.class);
         if (response == null
                 || response.outcome() == null
-                || response.outcome().equals("unavailable")) {
+                || response.outcome() == RequestOutcome.UNAVAILABLE) {
             throw new ScenarioFailedException(answer.refusal(coordinator));
         }
         Stream<byte[]> values =
@@ -140,7 +149,8 @@ class ScenarioClient {
                 return new Write(answer.status(), "", answer.text(), "", micros);
             }
             String version = Objects.requireNonNullElse(response.version(), "");
-            String outcome = response.outcome() == null ? response.detail() : response.outcome();
+            String outcome =
+                    response.outcome() == null ? response.detail() : response.outcome().word();
             String counts = response.acknowledged() + " of " + response.required();
             return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
         } catch (IOException e) {

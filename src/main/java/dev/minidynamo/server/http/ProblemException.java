@@ -2,6 +2,7 @@ package dev.minidynamo.server.http;
 
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.RequestOutcome;
 
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -72,7 +73,9 @@ public final class ProblemException extends RuntimeException {
 
     /** Returns a refusal of an operation by this node, before any replica was asked. */
     public static ProblemException rejected(String detail, int required) {
-        return retryLater(detail).withQuorum(required, 0).withOutcome("rejected", List.of());
+        return retryLater(detail)
+                .withQuorum(required, 0)
+                .withOutcome(RequestOutcome.REJECTED, List.of());
     }
 
     /** Returns as much of a client's text as an error may repeat. */
@@ -98,8 +101,9 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Adds the outcome of the operation and the answers of its replicas. */
-    public ProblemException withOutcome(String outcome, List<ExplainResponse.Replica> replicas) {
-        return with("outcome", outcome).with("replicas", replicas);
+    public ProblemException withOutcome(
+            RequestOutcome outcome, List<ExplainResponse.Replica> replicas) {
+        return with("outcome", outcome.word()).with("replicas", replicas);
     }
 
     public ProblemException header(String name, @Nullable String value) {

@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.KeyPlacement;
+import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
@@ -45,14 +46,14 @@ public final class ExplainResponseBuilder {
      * @param siblings the siblings of a key that keeps them
      */
     private record Result(
-            String outcome,
+            RequestOutcome outcome,
             @Nullable String why,
             @Nullable Integer acknowledged,
             @Nullable Version version,
             List<Cell.Live> values,
             @Nullable Siblings siblings) {
 
-        Result(String outcome, @Nullable String why, @Nullable Integer acknowledged) {
+        Result(RequestOutcome outcome, @Nullable String why, @Nullable Integer acknowledged) {
             this(outcome, why, acknowledged, null, List.of(), null);
         }
     }
@@ -61,15 +62,21 @@ public final class ExplainResponseBuilder {
         Result result =
                 switch (outcome) {
                     case WriteOutcome.Written written ->
-                            new Result("written", null, null, written.version(), List.of(), null);
+                            new Result(
+                                    RequestOutcome.WRITTEN,
+                                    null,
+                                    null,
+                                    written.version(),
+                                    List.of(),
+                                    null);
                     case WriteOutcome.Conflict conflict ->
-                            new Result("conflict", conflict.why(), null);
+                            new Result(RequestOutcome.CONFLICT, conflict.why(), null);
                     case WriteOutcome.Rejected rejected ->
-                            new Result("rejected", rejected.why(), null);
+                            new Result(RequestOutcome.REJECTED, rejected.why(), null);
                     case WriteOutcome.Indeterminate indeterminate ->
-                            new Result("indeterminate", null, indeterminate.acks());
+                            new Result(RequestOutcome.INDETERMINATE, null, indeterminate.acks());
                     case WriteOutcome.DiskFull diskFull ->
-                            new Result("disk full", null, diskFull.acks());
+                            new Result(RequestOutcome.DISK_FULL, null, diskFull.acks());
                 };
         return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }
@@ -79,10 +86,15 @@ public final class ExplainResponseBuilder {
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
                             new Result(
-                                    "found", WHY_FOUND, null, cell.version(), List.of(cell), null);
+                                    RequestOutcome.FOUND,
+                                    WHY_FOUND,
+                                    null,
+                                    cell.version(),
+                                    List.of(cell),
+                                    null);
                     case ReadOutcome.Several(Siblings siblings, List<Cell.Live> alive, _) ->
                             new Result(
-                                    "found",
+                                    RequestOutcome.FOUND,
                                     "these values are concurrent: no write has replaced them",
                                     null,
                                     alive.getLast().version(),
@@ -91,10 +103,14 @@ public final class ExplainResponseBuilder {
                     case ReadOutcome.NotFound(Cell winner, _) -> {
                         Version version = winner == null ? null : winner.version();
                         String why = whyNotFound(winner);
-                        yield new Result("not found", why, null, version, List.of(), null);
+                        yield new Result(
+                                RequestOutcome.NOT_FOUND, why, null, version, List.of(), null);
                     }
                     case ReadOutcome.Unavailable unavailable ->
-                            new Result("unavailable", unavailable.why(), unavailable.answered());
+                            new Result(
+                                    RequestOutcome.UNAVAILABLE,
+                                    unavailable.why(),
+                                    unavailable.answered());
                 };
         return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }

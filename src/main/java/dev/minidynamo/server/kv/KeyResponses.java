@@ -1,6 +1,8 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
@@ -80,7 +82,7 @@ final class KeyResponses {
                                                     + " keys")
                                             .formatted(answered, needed))
                             .withQuorum(needed, answered)
-                            .withOutcome("rejected", List.of())
+                            .withOutcome(RequestOutcome.REJECTED, List.of())
                             .toResponse();
         };
     }
@@ -97,7 +99,7 @@ final class KeyResponses {
                                             ? value(several.alive().getFirst(), headers, nowMillis)
                                             : SiblingResponses.multipleChoices(several, headers))
                                     .header(
-                                            SiblingResponses.CONTEXT_HEADER,
+                                            NodeClient.CONTEXT_HEADER,
                                             contextCodec.get().ofRead(key, several.held()));
                     case ReadOutcome.NotFound notFound -> notFound(key, notFound.winner());
                     case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
@@ -105,7 +107,8 @@ final class KeyResponses {
                                             "%s (%d answered, R=%d)"
                                                     .formatted(why, answered, needed))
                                     .withQuorum(needed, answered)
-                                    .withOutcome("rejected", replicas(outcome.replicas()))
+                                    .withOutcome(
+                                            RequestOutcome.REJECTED, replicas(outcome.replicas()))
                                     .toResponse();
                 };
         return withReplicaHeaders(answer, outcome.replicas(), outcome.rounds().strict());
@@ -114,8 +117,7 @@ final class KeyResponses {
     private BufferedResponse notFound(Key key, @Nullable Cell winner) {
         BufferedResponse answer = new ProblemException(404, "this key has no value").toResponse();
         return winner instanceof Siblings replaced
-                ? answer.header(
-                        SiblingResponses.CONTEXT_HEADER, contextCodec.get().ofRead(key, replaced))
+                ? answer.header(NodeClient.CONTEXT_HEADER, contextCodec.get().ofRead(key, replaced))
                 : answer;
     }
 
@@ -203,7 +205,8 @@ final class KeyResponses {
                                                     + rejected.why())
                                     .withQuorum(rejected.needed(), 0)
                                     .with("live", rejected.live())
-                                    .withOutcome("rejected", replicas(rejected.replicas()))
+                                    .withOutcome(
+                                            RequestOutcome.REJECTED, replicas(rejected.replicas()))
                                     .toResponse();
                     case WriteOutcome.Indeterminate(
                                     int acks,
@@ -214,21 +217,22 @@ final class KeyResponses {
                                             "too few replicas acknowledged the write"
                                                     + retryAdvice(retryContext))
                                     .header(
-                                            SiblingResponses.CONTEXT_HEADER,
+                                            NodeClient.CONTEXT_HEADER,
                                             context(request, retryContext))
                                     .withQuorum(needed, acks)
-                                    .withOutcome("indeterminate", replicas(outcome.replicas()))
+                                    .withOutcome(
+                                            RequestOutcome.INDETERMINATE,
+                                            replicas(outcome.replicas()))
                                     .toResponse();
                     case WriteOutcome.DiskFull(int acks, int needed, Siblings retryContext, _) -> {
                         String why = whyFull(outcome.replicas());
                         String detail = "too few replicas have space (" + why + ")";
                         yield new ProblemException(
                                         status(outcome), detail + retryAdvice(retryContext))
-                                .header(
-                                        SiblingResponses.CONTEXT_HEADER,
-                                        context(request, retryContext))
+                                .header(NodeClient.CONTEXT_HEADER, context(request, retryContext))
                                 .withQuorum(needed, acks)
-                                .withOutcome("indeterminate", replicas(outcome.replicas()))
+                                .withOutcome(
+                                        RequestOutcome.INDETERMINATE, replicas(outcome.replicas()))
                                 .toResponse();
                     }
                 };

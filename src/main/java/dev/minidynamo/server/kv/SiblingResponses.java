@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
@@ -24,8 +25,6 @@ import java.util.UUID;
  */
 public final class SiblingResponses {
 
-    static final String CONTEXT_HEADER = "Dynamo-Context";
-
     private static final String MULTIPART = "multipart/mixed";
 
     private SiblingResponses() {}
@@ -35,7 +34,7 @@ public final class SiblingResponses {
      * the context is not valid or belongs to another key.
      */
     static @Nullable Siblings contextOf(HttpFields headers, Key key) {
-        String text = headers.get(CONTEXT_HEADER);
+        String text = headers.get(NodeClient.CONTEXT_HEADER);
         if (text == null || text.isBlank()) {
             return null;
         }
@@ -43,7 +42,7 @@ public final class SiblingResponses {
             return ContextCodec.decode(key, text);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
-                    CONTEXT_HEADER
+                    NodeClient.CONTEXT_HEADER
                             + " "
                             + e.getMessage()
                             + "; send the one from a read of this key");

@@ -3,6 +3,7 @@ package dev.minidynamo.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -24,7 +25,7 @@ class SiblingResponsesTest {
             new Siblings(Siblings.NOTHING, List.of(new Version(7, new NodeId("n1"), 3)), List.of());
 
     private static HttpFields sent(String context) {
-        return HttpFields.build().add(SiblingResponses.CONTEXT_HEADER, context);
+        return HttpFields.build().add(NodeClient.CONTEXT_HEADER, context);
     }
 
     @Test
