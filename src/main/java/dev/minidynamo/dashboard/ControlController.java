@@ -9,8 +9,10 @@ import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.server.gate.BadFormFilter;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -28,7 +30,6 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 
 /**
@@ -191,12 +192,23 @@ class ControlController {
         return answer.body(Objects.requireNonNullElse(entry.last(), entry));
     }
 
-    @ExceptionHandler({
-        ControlException.class,
-        IllegalArgumentException.class,
-        NoSuchElementException.class
-    })
-    ResponseEntity<ProblemDetail> refused(RuntimeException refusal) {
-        return ResponseEntity.of(ControlException.problem(refusal)).build();
+    @ExceptionHandler({ControlException.class, IllegalArgumentException.class})
+    ResponseEntity<ProblemDetail> refused(RuntimeException failure) {
+        return ResponseEntity.of(refusalOrThrow(failure).toProblem()).build();
+    }
+
+    /**
+     * Returns the refusal for a failure, or throws the failure again if it is a bug, which the
+     * server then logs and answers with 500. Spring and Jetty report a parameter that they cannot
+     * read by an exception whose cause is an {@link IllegalArgumentException}.
+     */
+    static ControlException refusalOrThrow(RuntimeException failure) {
+        if (failure instanceof ControlException refusal) {
+            return refusal;
+        }
+        if (failure instanceof TypeMismatchException || BadFormFilter.isBadForm(failure)) {
+            return new ControlException(String.valueOf(failure.getMessage()), failure);
+        }
+        throw failure;
     }
 }

@@ -28,7 +28,6 @@ import org.springframework.web.servlet.view.RedirectView;
 import org.springframework.web.util.UrlPathHelper;
 
 import java.util.Map;
-import java.util.NoSuchElementException;
 
 /**
  * The actions of {@link ControlController} for clients that ask for HTML, such as forms without
@@ -159,12 +158,9 @@ class ControlFormController {
         return actions.report(name, download);
     }
 
-    @ExceptionHandler({
-        ControlException.class,
-        IllegalArgumentException.class,
-        NoSuchElementException.class
-    })
-    ModelAndView refused(RuntimeException refusal) {
+    @ExceptionHandler({ControlException.class, IllegalArgumentException.class})
+    ModelAndView refused(RuntimeException failure) {
+        ControlException refusal = ControlController.refusalOrThrow(failure);
         return backToPage(new Notice(false, String.valueOf(refusal.getMessage())));
     }
 

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.dashboard.process.ControlException;
+
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;
@@ -67,8 +69,8 @@ final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
                         .properties()
                         .forEach(field -> fields.put(field.getKey(), field.getValue().asString()));
             } catch (JacksonException e) {
-                throw new IllegalArgumentException(
-                        "The body is not a JSON object: " + e.getOriginalMessage() + ".", e);
+                throw ControlException.badRequest(
+                        "The body is not a JSON object: " + e.getOriginalMessage() + ".");
             }
         }
     }

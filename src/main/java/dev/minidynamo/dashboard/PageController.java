@@ -34,7 +34,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 
 /**
@@ -234,7 +233,7 @@ class PageController {
             } else if (!leaving.isEmpty()) {
                 model.addAttribute("plan", control.planToRemove(leaving));
             }
-        } catch (ControlException | NoSuchElementException e) {
+        } catch (ControlException e) {
             model.addAttribute("planProblem", e.getMessage());
         }
         return "parts/plan :: result";

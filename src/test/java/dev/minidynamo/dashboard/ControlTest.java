@@ -93,6 +93,19 @@ class ControlTest extends AbstractDashboardTest {
                 .doesNotContain("plum");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "nodes/.x/kill, 400",
+        "nodes/.x/compact, 400",
+        "nodes/.x/remove, 400",
+        "nodes?id=.x, 400",
+        "nodes/n1/remove?dead=perhaps, 409"
+    })
+    void anInvalidIdOrSwitchIsRefused(String path, int status) throws Exception {
+        mvc.perform(post("/control/" + path).with(OWN)).andExpect(status().is(status));
+        mvc.perform(form("/control/" + path)).andExpect(status().isFound());
+    }
+
     @Test
     void aRefusedJoinOrRemovalHasAReason() throws Exception {
         mvc.perform(post("/control/nodes").with(OWN))
@@ -113,6 +126,7 @@ class ControlTest extends AbstractDashboardTest {
                 "a=n1&b=n2&seconds=abc|400|seconds is \"abc\"; it must be a whole number.",
                 "a=n1&b=n2&seconds=601|400|seconds is 601; it must be 1 to 600.",
                 "a=n1&b=n2&kind=bend|400|kind is \"bend\"; it must be cut or slow.",
+                "a=n1&b=.x|400|a node id is 1 to 32 letters, digits, '-', '_' or '.', not \".x\"",
                 "a=n1&b=n1|400|a and b must be two different nodes.",
                 "a=n1&b=n9|404|There is no node n9."
             })

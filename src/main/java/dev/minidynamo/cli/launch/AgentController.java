@@ -1,10 +1,10 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -13,8 +13,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-
-import java.util.NoSuchElementException;
 
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController
@@ -29,20 +27,16 @@ public class AgentController {
 
     @GetMapping
     NodeProcessView view(@PathVariable String id) {
-        return supervisor.node(new NodeId(id)).view();
+        return supervisor.node(ControlForms.nodeId(id)).view();
     }
 
     @PostMapping("/{action:kill|restart|pause|resume}")
     NodeProcessView act(@PathVariable String id, @PathVariable String action) {
-        return supervisor.node(new NodeId(id)).act(NodeProcessControl.Action.of(action));
+        return supervisor.node(ControlForms.nodeId(id)).act(NodeProcessControl.Action.of(action));
     }
 
-    @ExceptionHandler({
-        ControlException.class,
-        IllegalArgumentException.class,
-        NoSuchElementException.class
-    })
-    ProblemDetail refused(RuntimeException refusal) {
-        return ControlException.problem(refusal);
+    @ExceptionHandler
+    ProblemDetail refused(ControlException refusal) {
+        return refusal.toProblem();
     }
 }

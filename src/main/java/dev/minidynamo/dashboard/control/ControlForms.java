@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.control;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
+import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.store.model.NodeId;
 
@@ -18,7 +19,7 @@ public final class ControlForms {
         /** Returns the wanted size of the cluster, or null if one node is to be added. */
         public @Nullable Integer clusterSize() {
             if (count != null && !count.matches("[1-9]")) {
-                throw new IllegalArgumentException(
+                throw ControlException.badRequest(
                         "count is \"" + count + "\"; it must be a whole number from 1 to 9.");
             }
             return count == null ? null : Integer.valueOf(count);
@@ -30,7 +31,7 @@ public final class ControlForms {
 
         public boolean starts() {
             if (on != null && !on.matches("true|false")) {
-                throw new IllegalArgumentException(
+                throw ControlException.badRequest(
                         "on is \"" + on + "\"; it must be true or false.");
             }
             return !"false".equals(on);
@@ -70,7 +71,7 @@ public final class ControlForms {
                         case "slow" -> false;
                         case "" -> !loses && stripped(delayMillis).isEmpty();
                         default ->
-                                throw new IllegalArgumentException(
+                                throw ControlException.badRequest(
                                         "kind is \""
                                                 + stripped(kind)
                                                 + "\"; it must be cut or slow.");
@@ -91,9 +92,18 @@ public final class ControlForms {
 
     private static NodeId node(String name, @Nullable String field) {
         if (stripped(field).isEmpty()) {
-            throw new IllegalArgumentException(name + " is missing; it must be the id of a node.");
+            throw ControlException.badRequest(name + " is missing; it must be the id of a node.");
         }
-        return new NodeId(stripped(field));
+        return nodeId(stripped(field));
+    }
+
+    /** Parses a node's id in a request; throws {@link ControlException} if it is not valid. */
+    public static NodeId nodeId(String text) {
+        try {
+            return new NodeId(text);
+        } catch (IllegalArgumentException e) {
+            throw ControlException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     private static int number(String name, @Nullable String field, int defaultValue) {
@@ -101,8 +111,8 @@ public final class ControlForms {
         try {
             return text.isEmpty() ? defaultValue : Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    name + " is \"" + text + "\"; it must be a whole number.", e);
+            throw ControlException.badRequest(
+                    name + " is \"" + text + "\"; it must be a whole number.");
         }
     }
 }

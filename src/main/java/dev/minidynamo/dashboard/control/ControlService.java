@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -94,7 +93,7 @@ public final class ControlService {
      * short timeouts.
      */
     public String act(String node, Action action) {
-        NodeId id = supervisor.node(new NodeId(node)).id();
+        NodeId id = supervisor.node(ControlForms.nodeId(node)).id();
         hub.showAction(node, action.progressText);
         if (poller.snapshot().runs(node)) {
             poller.pollCopies(supervisor.node(id).view());
@@ -110,7 +109,7 @@ public final class ControlService {
 
     /** Makes a node run {@code snapshot} or {@code compact}; returns its sentence about it. */
     public String maintain(String node, String command) {
-        String address = supervisor.node(new NodeId(node)).view().address();
+        String address = supervisor.node(ControlForms.nodeId(node)).view().address();
         try {
             Response response =
                     http.send("POST", address, "/admin/" + command, null, OPERATION_TIMEOUT);
@@ -137,16 +136,15 @@ public final class ControlService {
 
     public RingChangePreview planToRemove(String id) {
         try {
-            return RingChangePreview.leave(poller.snapshot(), requireMember(id));
+            return RingChangePreview.leave(poller.snapshot(), requireMember(new NodeId(id)));
         } catch (IllegalArgumentException e) {
             throw new ControlException(e.getMessage() + ".", e);
         }
     }
 
-    private NodeId requireMember(String id) {
-        NodeId node = new NodeId(id);
+    private NodeId requireMember(NodeId node) {
         if (!isMember(node)) {
-            throw new NoSuchElementException("The cluster has no node " + id + ".");
+            throw ControlException.notFound("The cluster has no node " + node + ".");
         }
         return node;
     }
@@ -161,7 +159,8 @@ public final class ControlService {
      */
     public String add(String id) {
         ClusterSnapshot snapshot = poller.snapshot();
-        NodeId name = id.isEmpty() ? supervisor.nextName(snapshot.config()) : new NodeId(id);
+        NodeId name =
+                id.isEmpty() ? supervisor.nextName(snapshot.config()) : ControlForms.nodeId(id);
         List<String> unavailable = describeUnavailable(snapshot);
         if (!unavailable.isEmpty()) { // all members must agree to a change of the ring
             throw new ControlException(
@@ -222,7 +221,8 @@ public final class ControlService {
      * member immediately, without its data.
      */
     public String remove(String id, boolean dead) {
-        sendRemoval("/admin/ring/nodes/" + requireMember(id) + (dead ? "?dead=true" : ""));
+        NodeId member = requireMember(ControlForms.nodeId(id));
+        sendRemoval("/admin/ring/nodes/" + member + (dead ? "?dead=true" : ""));
         poller.pollSoon();
         String text =
                 dead
@@ -330,14 +330,8 @@ public final class ControlService {
         List<String> failures = new ArrayList<>();
         for (NodeProcessView view : supervisor.views()) {
             try {
-                NodeProcessControl node = supervisor.node(view.id());
-                switch (node.view().state()) {
-                    case PAUSED -> node.act(Action.RESUME);
-                    case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);
-                    case STARTING, UP, UNKNOWN -> {}
-                }
-            } catch (NoSuchElementException left) {
-                // The node has left the cluster.
+                // A node may leave the cluster while an earlier one is restarted.
+                supervisor.find(view.id()).ifPresent(ControlService::bringUp);
             } catch (ControlException e) {
                 failures.add(String.valueOf(e.getMessage()));
             }
@@ -352,6 +346,14 @@ public final class ControlService {
                 sendToRunningNodes(
                         "POST", HINTS, new HintCommand(/* paused= */ false, /* seconds= */ 0)));
         return failures;
+    }
+
+    private static void bringUp(NodeProcessControl node) {
+        switch (node.view().state()) {
+            case PAUSED -> node.act(Action.RESUME);
+            case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);
+            case STARTING, UP, UNKNOWN -> {}
+        }
     }
 
     /** Sends a request to all running nodes; returns a sentence for each that did not accept it. */

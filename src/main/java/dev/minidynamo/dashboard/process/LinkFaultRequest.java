@@ -11,7 +11,7 @@ public record LinkFaultRequest(
 
     public LinkFaultRequest {
         if (a.equals(b)) {
-            throw new IllegalArgumentException("a and b must be two different nodes.");
+            throw ControlException.badRequest("a and b must be two different nodes.");
         }
         requireInRange("delayMillis", delayMillis, 0, 60_000);
         requireInRange("lossPercent", lossPercent, 0, 100);
@@ -20,7 +20,7 @@ public record LinkFaultRequest(
 
     private static void requireInRange(String name, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException(
+            throw ControlException.badRequest(
                     name + " is " + value + "; it must be " + min + " to " + max + ".");
         }
     }

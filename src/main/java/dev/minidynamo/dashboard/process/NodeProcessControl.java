@@ -37,7 +37,7 @@ public interface NodeProcessControl {
                     return action;
                 }
             }
-            throw new IllegalArgumentException(
+            throw ControlException.badRequest(
                     "There is no action \"%s\"; it must be kill, pause, resume or restart."
                             .formatted(name));
         }

@@ -12,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -234,13 +233,14 @@ public final class ProcessSupervisor implements AutoCloseable {
         return nodes.stream().map(NodeProcessControl::view).toList();
     }
 
-    private Optional<NodeProcessControl> find(NodeId id) {
+    public Optional<NodeProcessControl> find(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
+    /** Returns a node; throws {@link ControlException} if there is none with this id. */
     public NodeProcessControl node(NodeId id) {
         return find(id).orElseThrow(
-                        () -> new NoSuchElementException("There is no node " + id + "."));
+                        () -> ControlException.notFound("There is no node " + id + "."));
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.ports.Clock;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -211,6 +212,9 @@ class ScenarioOperations extends ScenarioClient {
         try {
             return change.get();
         } catch (ControlException e) {
+            if (e.status() != HttpStatus.CONFLICT) {
+                throw e; // the node is unknown, so await() must not try again
+            }
             throw new ScenarioFailedException(String.valueOf(e.getMessage()));
         }
     }

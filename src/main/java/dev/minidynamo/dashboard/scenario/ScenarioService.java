@@ -16,7 +16,6 @@ import org.springframework.stereotype.Service;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -65,7 +64,7 @@ public class ScenarioService {
     public synchronized Entry find(String name) {
         List<String> names = scenarios.stream().map(Scenario::name).toList();
         if (!names.contains(name)) {
-            throw new NoSuchElementException(
+            throw ControlException.notFound(
                     "There is no scenario \"%s\"; it must be one of %s.".formatted(name, names));
         }
         return all().get(names.indexOf(name));

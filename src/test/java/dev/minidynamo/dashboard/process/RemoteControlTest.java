@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.NoSuchElementException;
 
 /** A console's side of the agent's HTTP control, and the link rules of nodes. */
 class RemoteControlTest {
@@ -242,7 +241,7 @@ class RemoteControlTest {
         NodeId n9 = new NodeId("n9");
         assertThatThrownBy(() ->
                         control().injectLinkFault(new LinkFaultRequest(N1, n9, true, 0, 0, 5)))
-                .isInstanceOf(NoSuchElementException.class)
+                .isInstanceOf(ControlException.class)
                 .hasMessage("There is no node n9.");
     }
 }

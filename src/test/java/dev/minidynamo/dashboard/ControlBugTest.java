@@ -1,0 +1,72 @@
+package dev.minidynamo.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.gate.DashboardServerConfiguration;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.annotation.DirtiesContext;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/** A bug behind {@code /control}. It needs a real server, which MockMvc would leave out. */
+@SpringBootTest(
+        classes = {AbstractDashboardTest.Beans.class, DashboardServerConfiguration.class},
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = "server.address=127.0.0.1")
+@ExtendWith(OutputCaptureExtension.class)
+@DirtiesContext
+@Tag("slow")
+class ControlBugTest {
+
+    @LocalServerPort int port;
+    @Autowired ProcessSupervisor supervisor;
+
+    @Test
+    void aBugIsLoggedAndNotAnsweredAsTheMistakeOfTheUser(CapturedOutput log) throws Exception {
+        await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
+        AtomicReference<RuntimeException> bug = new AtomicReference<>();
+        supervisor.beforeEnd(_ -> {
+            throw bug.get();
+        });
+        List<Function<String, RuntimeException>> kinds =
+                List.of(NoSuchElementException::new, IllegalArgumentException::new);
+        for (var kind : kinds) {
+            for (String accept : List.of("application/json", "text/html")) {
+                bug.set(kind.apply("a bug for " + accept));
+
+                assertThat(statusOfKill(accept)).isEqualTo(500);
+                assertThat(log).contains(bug.get().toString());
+            }
+        }
+    }
+
+    private int statusOfKill(String accept) throws Exception {
+        String origin = "http://127.0.0.1:" + port;
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(origin + "/control/nodes/n1/kill?confirm=yes"))
+                        .headers("Origin", origin, "Accept", accept)
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        }
+    }
+}
