@@ -1,8 +1,8 @@
 package dev.minidynamo;
 
+import dev.minidynamo.cli.launch.DashboardProcessConfiguration;
 import dev.minidynamo.cli.launch.MainCommand;
 import dev.minidynamo.cli.launch.NodeApplication;
-import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 @SpringBootApplication(
         scanBasePackages = {"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"},
         proxyBeanMethods = false)
-@Import(DashboardServerConfiguration.class)
+@Import(DashboardProcessConfiguration.class)
 public class MiniDynamoApplication {
 
     public static void main(String[] args) {

@@ -9,7 +9,6 @@ import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
 import jakarta.servlet.MultipartConfigElement;
@@ -29,8 +28,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The Spring beans of the dashboard. The command that starts the dashboard must provide the beans
- * {@link Settings}, {@link ProcessSupervisor}, {@link ClusterConfig} and {@code NodeClient}.
+ * The Spring beans of the dashboard. {@code DashboardProcessConfiguration} declares those that
+ * depend on the command, such as the {@link ProcessSupervisor}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

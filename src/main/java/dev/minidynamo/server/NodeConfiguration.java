@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.TlsSettings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
@@ -39,8 +40,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
-
-import javax.net.ssl.SSLContext;
 
 /**
  * Creates what a node runs on: its options, threads, clock and network. {@link StoreConfiguration}
@@ -125,8 +124,8 @@ public class NodeConfiguration {
     }
 
     @Bean
-    HttpTransport transport(EventLoop loop, ObjectProvider<SSLContext> tls) {
-        return new HttpTransport(self, loop, settings.secret(), tls.getIfAvailable());
+    HttpTransport transport(EventLoop loop, TlsSettings tls) {
+        return new HttpTransport(self, loop, settings.secret(), tls.context());
     }
 
     /** Gives the factories of the parts their options, and the real disk, network and threads. */

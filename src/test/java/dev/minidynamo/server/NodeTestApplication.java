@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.cli.launch.NodeApplication;
+import dev.minidynamo.cli.launch.NodeTestSetup;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -8,10 +9,13 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
 
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.TypeExcludeFilter;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ComponentScan.Filter;
@@ -70,6 +74,12 @@ class NodeTestApplication {
             sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
             sources.addLast(new MapPropertySource("singleNode", defaults));
         };
+    }
+
+    @Bean
+    @ConditionalOnBean(NodeApplication.class)
+    static BeanFactoryPostProcessor setupWithoutCommand(ConfigurableApplicationContext context) {
+        return _ -> NodeTestSetup.initialize(context);
     }
 
     // ---- what the web layer needs in a slice

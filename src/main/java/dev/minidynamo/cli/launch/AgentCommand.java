@@ -18,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
 
 import picocli.CommandLine.Command;
 
@@ -31,10 +32,26 @@ import java.util.Set;
                         + " the agent address in nodes.json.")
 final class AgentCommand extends AbstractServerCommand {
 
+    /** The node is started before the beans are created, so that both start at the same time. */
+    record Startup(NodeProcessLauncher launcher, ProcessSupervisor supervisor) {}
+
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(exclude = ThymeleafAutoConfiguration.class)
-    @Import({AgentController.class, DashboardServerConfiguration.class})
+    @Import({AgentController.class, CommonConfiguration.class, DashboardServerConfiguration.class})
     static class Application {
+
+        @Bean
+        ProcessSupervisor processSupervisor(Startup startup) {
+            return startup.supervisor();
+        }
+
+        @Bean
+        ControlAccessFilter controlAccessFilter(Settings settings, Environment environment) {
+            Set<String> hosts = settings.hostNames();
+            hosts.add(ListenAddressResolver.of(environment).host());
+            return new ControlAccessFilter(
+                    ControlAccessFilter.ServerKind.AGENT, settings.secrets(), hosts);
+        }
 
         /**
          * Serves the agent at the root path, where dashboards expect it, even if {@code
@@ -52,11 +69,12 @@ final class AgentCommand extends AbstractServerCommand {
                         Application.class,
                         flags,
                         (settings, context) -> prepare(flags, settings, context))
-                .getBean(NodeProcessLauncher.class)
+                .getBean(Startup.class)
+                .launcher()
                 .awaitUp();
     }
 
-    private static void prepare(
+    private static Startup prepare(
             CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
         StartupMembership membership =
@@ -85,15 +103,6 @@ final class AgentCommand extends AbstractServerCommand {
                                 ? "--join=" + String.join(",", settings.join())
                                 : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        ProcessSupervisor supervisor = launcher.start(tls.nodeClient(settings), null);
-        context.registerBean(NodeProcessLauncher.class, () -> launcher);
-        context.registerBean(ProcessSupervisor.class, () -> supervisor);
-        Set<String> hosts = settings.hostNames();
-        hosts.add(listen.host());
-        context.registerBean(
-                ControlAccessFilter.class,
-                () ->
-                        new ControlAccessFilter(
-                                ControlAccessFilter.ServerKind.AGENT, settings.secrets(), hosts));
+        return new Startup(launcher, launcher.start(tls.nodeClient(settings), null));
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.cli.launch.DashboardProcessConfiguration.Startup;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -14,6 +15,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
@@ -21,7 +23,6 @@ import picocli.CommandLine.ParentCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 
 /** {@code console}: runs only a dashboard. It controls nodes through the agents in nodes.json. */
 @Command(
@@ -41,59 +42,40 @@ final class DashboardCommand extends AbstractServerCommand {
         System.out.println("Dashboard: " + url(context));
     }
 
-    private static void prepare(Settings settings, GenericApplicationContext context) {
+    private static Startup prepare(Settings settings, GenericApplicationContext context) {
         ClusterConfig cluster =
                 NodesFile.read(settings, DefaultCluster.SIZE, context.getEnvironment());
-        serve(
-                settings,
-                cluster,
-                context,
-                http -> {
-                    ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);
-                    supervisor.start();
-                    return supervisor;
-                });
+        NodeClient http = listen(settings, "the dashboard", context).nodeClient(settings);
+        ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);
+        supervisor.start();
+        return new Startup(cluster, http, supervisor, /* launcher= */ null);
     }
 
-    /** Configures this application as a dashboard for the nodes that {@code start} returns. */
-    static void serve(
-            Settings settings,
-            ClusterConfig cluster,
-            GenericApplicationContext context,
-            Function<NodeClient, ProcessSupervisor> start) {
-        List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
-        NodeClient http = listen(settings, "the dashboard", hosts, context).nodeClient(settings);
-        ProcessSupervisor supervisor = start.apply(http);
-        context.registerBean(ClusterConfig.class, () -> cluster);
-        context.registerBean(NodeClient.class, () -> http);
-        context.registerBean(ProcessSupervisor.class, () -> supervisor);
-    }
-
-    /**
-     * Configures this application as a web server for browsers. {@code names} are additional host
-     * names under which browsers may reach it.
-     */
+    /** Configures this application as a web server for browsers. */
     static TlsSettings listen(
-            Settings settings,
-            String serverName,
-            List<String> names,
-            GenericApplicationContext context) {
+            Settings settings, String serverName, GenericApplicationContext context) {
         HostPort listen =
                 ListenAddressResolver.orUsual(
                         settings, context.getEnvironment(), settings.dashboard());
         settings.requireFree(listen, serverName);
         TlsSettings tls = TlsSettings.read(settings, context);
         ListenAddressResolver.set(context, listen, tls.forBrowsers());
+        return tls;
+    }
+
+    /**
+     * Returns the filter for a server that {@link #listen} has configured. {@code names} are
+     * additional host names under which browsers may reach it.
+     */
+    static ControlAccessFilter accessFilter(
+            Settings settings, Environment environment, List<String> names) {
         ControlAccessFilter.ServerKind kind =
-                listen.loopback() || settings.insecure()
+                ListenAddressResolver.of(environment).loopback() || settings.insecure()
                         ? ControlAccessFilter.ServerKind.OPEN_DASHBOARD
                         : ControlAccessFilter.ServerKind.LOCKED_DASHBOARD;
         Set<String> hosts = settings.hostNames();
         hosts.addAll(names);
-        context.registerBean(
-                ControlAccessFilter.class,
-                () -> new ControlAccessFilter(kind, settings.secrets(), hosts));
-        return tls;
+        return new ControlAccessFilter(kind, settings.secrets(), hosts);
     }
 
     /** Returns the URL of this application's pages. */

@@ -1,14 +1,18 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -28,8 +32,17 @@ final class LessonsCommand extends AbstractServerCommand {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @ComponentScan("dev.minidynamo.teaching.web.lessons")
-    @Import({SecurityHeadersFilter.class, DashboardServerConfiguration.class})
+    @Import({
+        CommonConfiguration.class,
+        SecurityHeadersFilter.class,
+        DashboardServerConfiguration.class
+    })
     static class Application implements WebMvcConfigurer {
+
+        @Bean
+        ControlAccessFilter controlAccessFilter(Settings settings, Environment environment) {
+            return DashboardCommand.accessFilter(settings, environment, List.of());
+        }
 
         @Override
         public void addViewControllers(ViewControllerRegistry registry) {
@@ -43,9 +56,10 @@ final class LessonsCommand extends AbstractServerCommand {
                 SpringApplicationSetup.run(
                         Application.class,
                         flags,
-                        (settings, application) ->
-                                DashboardCommand.listen(
-                                        settings, "the time machine", List.of(), application));
+                        (settings, application) -> {
+                            DashboardCommand.listen(settings, "the time machine", application);
+                            return null;
+                        });
         System.out.println("Lessons: " + DashboardCommand.url(context) + "/simulate");
     }
 }

@@ -12,7 +12,6 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -144,21 +143,6 @@ final class ListenAddressResolver {
                             new MapPropertySource(
                                     "management", Map.of("management.server.address", LOOPBACK)));
         }
-    }
-
-    /**
-     * Runs a setup that keeps {@code server.port=0}, with which a test asks for any free port.
-     * Commands refuse this value, because no other node would know the port.
-     */
-    static void allowingRandomPort(ConfigurableEnvironment environment, Runnable setup) {
-        if (!"0".equals(environment.getProperty(PORT))) {
-            setup.run();
-            return;
-        }
-        MutablePropertySources sources = environment.getPropertySources();
-        sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, "")));
-        setup.run();
-        sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, 0)));
     }
 
     /** Returns the address at which the web server of this application listens. */

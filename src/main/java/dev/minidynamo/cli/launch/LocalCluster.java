@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.cli.launch.DashboardProcessConfiguration.Startup;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.NewNodePlanner;
 import dev.minidynamo.dashboard.process.NodeLaunchSpec;
@@ -48,12 +50,13 @@ final class LocalCluster implements NewNodePlanner {
                         dashboard,
                         flags,
                         (settings, application) -> prepare(flags, settings, application));
-        NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
+        NodeProcessLauncher nodes =
+                Objects.requireNonNull(context.getBean(Startup.class).launcher());
         nodes.awaitUp();
         announce(nodes, context);
     }
 
-    private static void prepare(
+    private static Startup prepare(
             CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         if (!settings.join().isEmpty()) {
             throw new CommandException(
@@ -63,17 +66,12 @@ final class LocalCluster implements NewNodePlanner {
         ClusterConfig file = read(settings, context.getEnvironment());
         ClusterConfig members = lastMembers(settings, file);
         NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, members);
-        context.registerBean(NodeProcessLauncher.class, () -> nodes);
-        DashboardCommand.serve(
-                settings,
-                members,
-                context,
-                http -> {
-                    LocalCluster local = new LocalCluster(nodes, settings, file);
-                    local.planAll(members);
-                    folders(settings).update(members);
-                    return nodes.start(http, local);
-                });
+        NodeClient http =
+                DashboardCommand.listen(settings, "the dashboard", context).nodeClient(settings);
+        LocalCluster local = new LocalCluster(nodes, settings, file);
+        local.planAll(members);
+        folders(settings).update(members);
+        return new Startup(members, http, nodes.start(http, local), nodes);
     }
 
     private static void announce(NodeProcessLauncher nodes, ApplicationContext context) {

@@ -20,11 +20,9 @@ import dev.minidynamo.teaching.node.ReplayNotesController;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ComponentScan.Filter;
@@ -54,36 +52,42 @@ import java.util.List;
             @Filter(SpringBootConfiguration.class)
         })
 @EnableScheduling
-@Import({EagerBeans.class, NodeNotes.class, ReplayNotesController.class})
+@Import({CommonConfiguration.class, EagerBeans.class, NodeNotes.class, ReplayNotesController.class})
 public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
     private static final String PORT_RESERVATION = "heldPort";
 
+    /** What {@link #prepare} has read and opened before the beans are created. */
+    record Startup(StartupMembership membership, TlsSettings tls, FileDisk disk) {}
+
     private NodeApplication() {}
+
+    @Bean
+    static ClusterConfig clusterConfig(Startup startup) {
+        return startup.membership().cluster();
+    }
+
+    @Bean
+    static TlsSettings tlsSettings(Startup startup) {
+        return startup.tls();
+    }
+
+    @Bean
+    static FileDisk disk(Startup startup) {
+        return startup.disk();
+    }
 
     @Bean
     static NodeAssemblyCustomizer nodeWithNotes(NodeNotes notes) {
         return notes::assembly;
     }
 
-    /** Prepares an application that {@link #run} has not started, as in a Spring Boot test. */
-    @Bean
-    static BeanFactoryPostProcessor setupWithoutCommand(ConfigurableApplicationContext context) {
-        SpringApplicationSetup setup = NodeApplication::prepare;
-        return beans -> {
-            if (!beans.containsSingleton("settings")) {
-                ListenAddressResolver.allowingRandomPort(
-                        context.getEnvironment(), () -> setup.initialize(context));
-            }
-        };
-    }
-
     static void run(CommandLineFlags flags) {
         ApplicationContext context =
                 SpringApplicationSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
-        StartupMembership membership = context.getBean(StartupMembership.class);
+        StartupMembership membership = context.getBean(Startup.class).membership();
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddressResolver.of(context.getEnvironment());
             LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
@@ -100,7 +104,7 @@ public final class NodeApplication {
         }
     }
 
-    private static void prepare(Settings settings, GenericApplicationContext context) {
+    static Startup prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
         StartupMembership membership = findMembership(settings, tls, context);
         ClusterConfig cluster = membership.cluster();
@@ -122,12 +126,8 @@ public final class NodeApplication {
                 .ifPresent(LOG::warn);
         warnOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
-        tls.register(context);
         ListenAddressResolver.set(context, listen, tls);
-        FileDisk disk = openDataDirectory(settings.dataOf(self));
-        context.registerBean("disk", FileDisk.class, () -> disk);
-        context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
-        context.registerBean(StartupMembership.class, () -> membership);
+        return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {

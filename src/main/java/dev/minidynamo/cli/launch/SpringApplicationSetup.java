@@ -1,13 +1,11 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.SecretSanitizer;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.config.UnknownSettingsCheck;
 
-import io.micrometer.core.instrument.config.MeterFilter;
-
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
@@ -20,15 +18,17 @@ import java.util.List;
 
 /**
  * Prepares a Spring application before its beans are created: reads and checks the {@link
- * Settings}, and registers the beans that depend on the command. Errors then end the start early,
- * in one sentence.
+ * Settings}, chooses the port, and opens the data folder or starts the nodes. Errors then end the
+ * start early, in one sentence. The configuration class of each kind of process declares the
+ * results as beans.
  */
 @FunctionalInterface
 interface SpringApplicationSetup {
 
     Logger LOG = LoggerFactory.getLogger(SpringApplicationSetup.class);
 
-    void prepare(Settings settings, GenericApplicationContext context);
+    /** Returns the results, which become the bean {@code startup}, or null if there are none. */
+    @Nullable Record prepare(Settings settings, GenericApplicationContext context);
 
     /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
     static ApplicationContext run(
@@ -52,10 +52,9 @@ interface SpringApplicationSetup {
         if (!settings.supervised()) { // otherwise the parent process has shown them
             warnings.forEach(LOG::warn);
         }
-        // Removes a label that Spring Boot adds to metrics: a class name, which may change.
-        context.registerBean(
-                MeterFilter.class, () -> MeterFilter.ignoreTags("main.application.class"));
-        context.registerBean(SecretSanitizer.class, () -> new SecretSanitizer(settings));
-        prepare(settings, context);
+        Record startup = prepare(settings, context);
+        if (startup != null) {
+            context.getBeanFactory().registerSingleton("startup", startup);
+        }
     }
 }

@@ -13,6 +13,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 import java.io.IOException;
@@ -36,6 +38,7 @@ import java.util.function.Function;
  * ways, and a filter that interprets it differently from the server would leave gaps. Requests for
  * {@code /kv} do not reach the servlets; the proxy calls {@link #checkRequestForKeys} for them.
  */
+@Order(Ordered.LOWEST_PRECEDENCE - 1) // runs before filters that have no order
 public final class ControlAccessFilter extends OncePerRequestFilter {
 
     /** The kind of process that is protected. */

@@ -90,11 +90,4 @@ public record TlsSettings(
     public NodeClient nodeClient(Settings settings) {
         return new NodeClient(settings.secret(), settings.apiToken(), context);
     }
-
-    /** Registers the SSL context as a bean, for the beans that connect to nodes. */
-    public void register(GenericApplicationContext application) {
-        if (context != null) {
-            application.registerBean(SSLContext.class, () -> context);
-        }
-    }
 }
