@@ -82,7 +82,7 @@ public final class SimulationRecordingFactory {
             }
         }
         Lesson lesson = lesson(String.join("", query.getOrDefault("lesson", List.of())));
-        LessonSetup setup = lesson.stage().with(settings).withSpares(overrides.newcomers());
+        LessonSetup setup = lesson.setup().with(settings).withSpares(overrides.newcomers());
         return LessonScript.record(lesson, setup, overrides);
     }
 

@@ -208,11 +208,11 @@ final class LivePageTexts {
         if (!node.awaited().isEmpty()) {
             return "waits for " + DisplayFormat.list(node.awaited());
         }
-        int actionsInProgress = node.report().pending().cardinality();
+        int pendingPartitions = node.report().pending().cardinality();
         double owned = ring.ownership(id) * Ring.PARTITIONS * snapshot.config().n();
-        return actionsInProgress == 0 || owned == 0 || ring.members().epoch() == 0
+        return pendingPartitions == 0 || owned == 0 || ring.members().epoch() == 0
                 ? ""
-                : (int) (100 - 100 * actionsInProgress / owned) + " % caught up";
+                : (int) (100 - 100 * pendingPartitions / owned) + " % caught up";
     }
 
     private String asOf(NodeSnapshot node) {

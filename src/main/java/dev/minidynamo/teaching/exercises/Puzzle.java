@@ -39,7 +39,9 @@ public record Puzzle(
      * @param before the script that runs before the visitor takes over
      */
     record Setup(
-            LessonSetup stage, Set<OptionalStoreFeature> without, Consumer<LessonScript> before) {}
+            LessonSetup cluster,
+            Set<OptionalStoreFeature> without,
+            Consumer<LessonScript> before) {}
 
     /** Records a run with the acts of a visitor, and checks whether they reach the goal. */
     public Recording play(List<VisitorAction> actions) {
@@ -47,7 +49,7 @@ public record Puzzle(
             throw new IllegalArgumentException(
                     "This puzzle allows " + acts + " acts. Take one back first.");
         }
-        Lesson story = Lesson.of(name, "", scene.stage, scene.before);
+        Lesson story = Lesson.of(name, "", scene.cluster, scene.before);
         Recording recording =
                 LessonScript.recordOpenEnded(
                         story, new LessonRunOverrides(actions, scene.without), goal);

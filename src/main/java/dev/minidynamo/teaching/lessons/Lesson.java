@@ -20,7 +20,7 @@ public record Lesson(
         String section,
         String live,
         List<String> knobs,
-        LessonSetup stage,
+        LessonSetup setup,
         Consumer<LessonScript> script,
         @Nullable Trial trial) {
 
@@ -38,16 +38,16 @@ public record Lesson(
     }
 
     Lesson about(String newTitle, String sentence) {
-        return new Lesson(name, newTitle, sentence, section, live, knobs, stage, script, trial);
+        return new Lesson(name, newTitle, sentence, section, live, knobs, setup, script, trial);
     }
 
     Lesson live(String address) {
-        return new Lesson(name, title, about, section, address, knobs, stage, script, trial);
+        return new Lesson(name, title, about, section, address, knobs, setup, script, trial);
     }
 
     Lesson knobs(String... names) {
         List<String> some = List.of(names);
-        return new Lesson(name, title, about, section, live, some, stage, script, trial);
+        return new Lesson(name, title, about, section, live, some, setup, script, trial);
     }
 
     /**
@@ -56,6 +56,6 @@ public record Lesson(
      */
     Lesson without(OptionalStoreFeature part, String sentence, String... acts) {
         Trial last = new Trial(part, sentence, String.join(",", acts));
-        return new Lesson(name, title, about, section, live, knobs, stage, script, last);
+        return new Lesson(name, title, about, section, live, knobs, setup, script, last);
     }
 }

@@ -102,7 +102,7 @@ public final class LessonScript extends LessonCluster {
      */
     public static Recording recordOpenEnded(
             Lesson lesson, LessonRunOverrides overrides, String text) {
-        LessonScript script = new LessonScript(lesson, lesson.stage(), overrides, null);
+        LessonScript script = new LessonScript(lesson, lesson.setup(), overrides, null);
         SimClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
         if (!overrides.actions().isEmpty()) {

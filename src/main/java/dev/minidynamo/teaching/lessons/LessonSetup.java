@@ -42,7 +42,7 @@ public record LessonSetup(
         return new LessonSetup(nodes + more, spares + more, vnodes, n, r, w, topics, key);
     }
 
-    /** Returns this stage with a key that keeps both of two concurrent writes. */
+    /** Returns this setup with a key that keeps both of two concurrent writes. */
     public LessonSetup ofCart() {
         return new LessonSetup(
                 nodes, spares, vnodes, n, r, w, topics, SimClusterSpec.SIBLINGS + "ann");
@@ -53,7 +53,7 @@ public record LessonSetup(
     }
 
     /**
-     * Returns this stage with other settings. If N becomes lower than R or W, these are lowered
+     * Returns this setup with other settings. If N becomes lower than R or W, these are lowered
      * too.
      *
      * @param settings the new values by name: n, r, w and vnodes

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public final class ReplayBuilder {
 
     /** The maximum number of moments. If there are more, the replay begins later. */
-    private static final int MAX_CUES = 6_000;
+    private static final int MAX_MOMENTS = 6_000;
 
     /** The key of a replay in which no client has used a key. */
     private static final Key NO_KEY = Key.utf8("-");
@@ -234,7 +234,7 @@ public final class ReplayBuilder {
         List<ReplayChapter> chapters = ReplayEventExtractor.of(history, processEvents, copies);
         plan();
         timedChanges.sort(Comparator.comparingLong(TimedChange::micros));
-        long earliest = timedChanges.get(Math.max(0, timedChanges.size() - MAX_CUES)).micros();
+        long earliest = timedChanges.get(Math.max(0, timedChanges.size() - MAX_MOMENTS)).micros();
         ReplayExcerpt excerpt =
                 ReplayExcerpt.of(
                         chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
