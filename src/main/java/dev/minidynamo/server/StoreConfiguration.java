@@ -7,9 +7,11 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.TimestampGuard;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -80,20 +82,18 @@ class StoreConfiguration {
                         ring, store, transport, failureDetector, opened, failed::accept));
     }
 
-    /**
-     * Compares this node's copies with those of other nodes, by Merkle trees (Dynamo §4.7). After a
-     * long absence, it also drops the outdated values from the store and from the hints.
-     */
+    /** Compares this node's copies with those of other nodes, by Merkle trees (Dynamo §4.7). */
     @Bean
     AntiEntropyScheduler antiEntropyScheduler(
             Ring ring,
             WalStore store,
-            HintManager hintManager,
+            MerkleTree merkleTree,
+            CatchUpManager catchUpManager,
             LocalOrRemoteTransport transport,
             FailureDetector failureDetector) {
         return loop.call(() ->
                 assembly.antiEntropyScheduler(
-                        ring, store, hintManager, transport, failureDetector));
+                        ring, store, merkleTree, catchUpManager, transport, failureDetector));
     }
 
     /**
@@ -116,6 +116,7 @@ class StoreConfiguration {
             Ring ring,
             WalStore store,
             HintManager hintManager,
+            CatchUpManager catchUpManager,
             AntiEntropyScheduler antiEntropyScheduler,
             QuorumCoordinator quorumCoordinator,
             LocalOrRemoteTransport transport,
@@ -126,6 +127,7 @@ class StoreConfiguration {
                         ring,
                         store,
                         hintManager,
+                        catchUpManager,
                         antiEntropyScheduler,
                         quorumCoordinator,
                         transport,
@@ -145,6 +147,30 @@ class StoreConfiguration {
     @Bean
     FailureDetector failureDetector(Ring ring, LocalOrRemoteTransport transport) {
         return loop.call(() -> assembly.failureDetector(ring, transport));
+    }
+
+    /** Holds hashes of the store's keys, by which two nodes find their differences. */
+    @Bean
+    MerkleTree merkleTree(Ring ring, WalStore store) {
+        return loop.call(() -> assembly.merkleTree(ring, store));
+    }
+
+    /**
+     * Says whether this node may answer a read, and fetches what it lacks after a lost disk or a
+     * change of the ring. After a long absence, it drops outdated values from the store and the
+     * hints.
+     */
+    @Bean
+    CatchUpManager catchUpManager(
+            Ring ring,
+            WalStore store,
+            MerkleTree merkleTree,
+            HintManager hintManager,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector) {
+        return loop.call(() ->
+                assembly.catchUpManager(
+                        ring, store, merkleTree, hintManager, transport, failureDetector));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
@@ -11,6 +12,7 @@ import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.membership.RingChangeVoter;
 import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.membership.SavedRing;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -63,8 +65,12 @@ public class NodeAssembly {
         FailureDetector failureDetector = failureDetector(ring, transport);
         Consumer<HintManager> withHints =
                 hints -> {
+                    MerkleTree tree = merkleTree(ring, store);
+                    CatchUpManager catchUp =
+                            catchUpManager(ring, store, tree, hints, transport, failureDetector);
                     AntiEntropyScheduler antiEntropy =
-                            antiEntropyScheduler(ring, store, hints, transport, failureDetector);
+                            antiEntropyScheduler(
+                                    ring, store, tree, catchUp, transport, failureDetector);
                     TimestampGuard timestampGuard = timestampGuard(store, failureDetector);
                     QuorumCoordinator coordinator =
                             quorumCoordinator(ring, transport, failureDetector, timestampGuard);
@@ -73,6 +79,7 @@ public class NodeAssembly {
                                     ring,
                                     store,
                                     hints,
+                                    catchUp,
                                     antiEntropy,
                                     coordinator,
                                     transport,
@@ -124,14 +131,16 @@ public class NodeAssembly {
     public AntiEntropyScheduler antiEntropyScheduler(
             Ring ring,
             WalStore store,
-            HintManager hints,
+            MerkleTree tree,
+            CatchUpManager catchUp,
             Transport transport,
             FailureDetector failureDetector) {
         return new AntiEntropyScheduler(
                 self,
                 ring,
                 store,
-                hints::all,
+                tree,
+                catchUp,
                 transport,
                 failureDetector,
                 environment,
@@ -166,6 +175,32 @@ public class NodeAssembly {
                 self, ring.nodes(), environment.clock(), environment.scheduler(), transport);
     }
 
+    /** Returns a tree that follows the changes of the store. */
+    public MerkleTree merkleTree(Ring ring, WalStore store) {
+        MerkleTree tree = new MerkleTree(self, ring);
+        store.onChange(tree);
+        return tree;
+    }
+
+    public CatchUpManager catchUpManager(
+            Ring ring,
+            WalStore store,
+            MerkleTree tree,
+            HintManager hints,
+            Transport transport,
+            FailureDetector failureDetector) {
+        return new CatchUpManager(
+                self,
+                ring,
+                store,
+                tree,
+                hints::all,
+                transport,
+                failureDetector,
+                environment,
+                options.antiEntropy());
+    }
+
     public TimestampGuard timestampGuard(WalStore store, FailureDetector failureDetector) {
         return new TimestampGuard(
                 self,
@@ -187,6 +222,7 @@ public class NodeAssembly {
             Ring ring,
             WalStore store,
             HintManager hints,
+            CatchUpManager catchUp,
             AntiEntropyScheduler antiEntropy,
             QuorumCoordinator coordinator,
             LocalOrRemoteTransport transport,
@@ -206,7 +242,7 @@ public class NodeAssembly {
                         savedRing,
                         store,
                         hints,
-                        antiEntropy,
+                        catchUp,
                         failureDetector,
                         clock);
         RingGossip gossip =
@@ -218,6 +254,7 @@ public class NodeAssembly {
                         savedRing,
                         store.horizon(),
                         voter,
+                        catchUp,
                         antiEntropy,
                         transport,
                         failureDetector,
@@ -229,7 +266,7 @@ public class NodeAssembly {
                         nodesFile,
                         gossip,
                         voter,
-                        antiEntropy,
+                        catchUp,
                         transport,
                         failureDetector,
                         scheduler);
@@ -250,8 +287,8 @@ public class NodeAssembly {
                 new Replica(
                         store,
                         hints,
-                        antiEntropy::mayAnswer,
-                        mayAnswer(antiEntropy),
+                        catchUp::mayAnswer,
+                        mayAnswer(catchUp),
                         timestampGuard,
                         options.coordinator().siblingLimits(),
                         new LargeReadLimit(scheduler, options.coordinator().maxLargeReadBytes()));
@@ -260,6 +297,7 @@ public class NodeAssembly {
                         ring,
                         replica,
                         coordinator,
+                        catchUp,
                         antiEntropy,
                         reaper,
                         gossip,
@@ -280,6 +318,7 @@ public class NodeAssembly {
                 ring,
                 store,
                 hints,
+                catchUp,
                 antiEntropy,
                 coordinator,
                 transport,
@@ -306,8 +345,8 @@ public class NodeAssembly {
     }
 
     /** Returns the function that decides whether this node may answer for one of its keys. */
-    protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
-        return antiEntropy::mayAnswer;
+    protected Function<Key, ReadEligibility> mayAnswer(CatchUpManager catchUp) {
+        return catchUp::mayAnswer;
     }
 
     /** Returns the handler of requests; a subclass may wrap the real one. */

@@ -2,6 +2,7 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -41,6 +42,7 @@ public final class NodeEventLog {
 
     private final WalStore store;
     private final HintManager hintManager;
+    private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final QuorumCoordinator coordinator;
     private final FailureDetector failureDetector;
@@ -65,6 +67,7 @@ public final class NodeEventLog {
     NodeEventLog(
             WalStore store,
             HintManager hintManager,
+            CatchUpManager catchUp,
             AntiEntropyScheduler antiEntropy,
             QuorumCoordinator coordinator,
             FailureDetector failureDetector,
@@ -73,6 +76,7 @@ public final class NodeEventLog {
             NodeEnvironment environment) {
         this.store = store;
         this.hintManager = hintManager;
+        this.catchUp = catchUp;
         this.antiEntropy = antiEntropy;
         this.coordinator = coordinator;
         this.failureDetector = failureDetector;
@@ -109,7 +113,7 @@ public final class NodeEventLog {
     }
 
     private boolean mayAnswerNow() {
-        return antiEntropy.mayAnswer() == ReadEligibility.YES;
+        return catchUp.mayAnswer() == ReadEligibility.YES;
     }
 
     /** Returns the advice for an operator if two processes run with copies of one data folder. */

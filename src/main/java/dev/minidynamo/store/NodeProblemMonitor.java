@@ -2,6 +2,7 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintStatus;
@@ -35,6 +36,7 @@ public final class NodeProblemMonitor {
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
+    private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final FailureDetector failureDetector;
     private final TimestampGuard timestampGuard;
@@ -60,6 +62,7 @@ public final class NodeProblemMonitor {
             NodeId self,
             Ring ring,
             WalStore store,
+            CatchUpManager catchUp,
             AntiEntropyScheduler antiEntropy,
             FailureDetector failureDetector,
             TimestampGuard timestampGuard,
@@ -68,6 +71,7 @@ public final class NodeProblemMonitor {
         this.self = self;
         this.ring = ring;
         this.store = store;
+        this.catchUp = catchUp;
         this.antiEntropy = antiEntropy;
         this.failureDetector = failureDetector;
         this.timestampGuard = timestampGuard;
@@ -123,7 +127,7 @@ public final class NodeProblemMonitor {
         if (store.writingNanos() > SHORT_MILLIS * Clock.NANOS_PER_MILLI) {
             add(NodeProblem.DISK_HANGS, SHORT_MILLIS, "The disk does not finish a write.");
         }
-        add(NodeProblem.FOLDER, SHORT_MILLIS, antiEntropy.folderProblem());
+        add(NodeProblem.FOLDER, SHORT_MILLIS, catchUp.folderProblem());
         String wrongClock = timestampGuard.refusal();
         if (wrongClock != null) {
             add("clock", SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");

@@ -1,6 +1,7 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
@@ -25,6 +26,7 @@ final class NodeRequestHandler implements RequestHandler {
     private final Ring ring;
     private final Replica replica;
     private final QuorumCoordinator coordinator;
+    private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final TombstoneReaper reaper;
     private final RingGossip gossip;
@@ -36,6 +38,7 @@ final class NodeRequestHandler implements RequestHandler {
             Ring ring,
             Replica replica,
             QuorumCoordinator coordinator,
+            CatchUpManager catchUp,
             AntiEntropyScheduler antiEntropy,
             TombstoneReaper reaper,
             RingGossip gossip,
@@ -45,6 +48,7 @@ final class NodeRequestHandler implements RequestHandler {
         this.ring = ring;
         this.replica = replica;
         this.coordinator = coordinator;
+        this.catchUp = catchUp;
         this.antiEntropy = antiEntropy;
         this.reaper = reaper;
         this.gossip = gossip;
@@ -78,15 +82,15 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.Write write -> replica.write(from, write, onReply);
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->
-                    antiEntropy.onceReadable(read.key(), () -> replica.read(read, onReply));
+                    catchUp.onceReadable(read.key(), () -> replica.read(read, onReply));
             case Request.Scan scan -> replica.scan(scan, onReply);
             case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
             case Request.Ping _ ->
                     onReply.accept(
                             new Reply.Pong(
                                     clock.wallMillis(),
-                                    antiEntropy.mayAnswer() == ReadEligibility.YES,
-                                    antiEntropy.blankMillisAgo(),
+                                    catchUp.mayAnswer() == ReadEligibility.YES,
+                                    catchUp.blankMillisAgo(),
                                     failureDetector.peer(from).watermark()));
             case Request.TreeHashes hashes ->
                     onReply.accept(antiEntropy.handler().treeHashes(from, hashes));

@@ -9,9 +9,11 @@ import dev.minidynamo.store.LocalOrRemoteTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -110,13 +112,14 @@ class StoreConfigurationTest {
         AntiEntropyScheduler disabledAntiEntropy(
                 Ring ring,
                 WalStore store,
-                HintManager hints,
+                MerkleTree tree,
+                CatchUpManager catchUp,
                 LocalOrRemoteTransport transport,
                 FailureDetector failureDetector) {
             AntiEntropyScheduler antiEntropy =
                     loop.call(() ->
                             assembly.antiEntropyScheduler(
-                                    ring, store, hints, transport, failureDetector));
+                                    ring, store, tree, catchUp, transport, failureDetector));
             loop.run(() -> antiEntropy.setEnabled(false));
             return antiEntropy;
         }

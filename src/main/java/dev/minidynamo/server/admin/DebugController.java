@@ -87,7 +87,7 @@ final class DebugController {
                         status.events(),
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(
-                                loopCaller.call(() -> node.antiEntropy().partitionsToCompare())),
+                                loopCaller.call(() -> node.catchUp().partitionsToCompare())),
                         options.defaultMode().name().toLowerCase(Locale.ROOT)));
     }
 

@@ -1,9 +1,6 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.catchup.PartitionCatchUpTracker;
-import dev.minidynamo.store.catchup.StartupReadEligibility;
-import dev.minidynamo.store.catchup.UnfinishedRingChanges;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
@@ -17,6 +14,7 @@ import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -47,9 +45,6 @@ public final class AntiEntropyHandler {
     private final WalStore store;
     private final MerkleTree tree;
     private final FailureDetector failureDetector;
-    private final StartupReadEligibility startup;
-    private final UnfinishedRingChanges earlierRings;
-    private final PartitionCatchUpTracker partitions;
     private final CatchUpManager catchUp;
     private final Scheduler scheduler;
     private final Clock clock;
@@ -62,9 +57,6 @@ public final class AntiEntropyHandler {
             WalStore store,
             MerkleTree tree,
             FailureDetector failureDetector,
-            StartupReadEligibility startup,
-            UnfinishedRingChanges earlierRings,
-            PartitionCatchUpTracker partitions,
             CatchUpManager catchUp,
             Scheduler scheduler,
             Clock clock) {
@@ -72,9 +64,6 @@ public final class AntiEntropyHandler {
         this.store = store;
         this.tree = tree;
         this.failureDetector = failureDetector;
-        this.startup = startup;
-        this.earlierRings = earlierRings;
-        this.partitions = partitions;
         this.catchUp = catchUp;
         this.scheduler = scheduler;
         this.clock = clock;
@@ -93,7 +82,7 @@ public final class AntiEntropyHandler {
      * tree node, it returns a wrong hash, so that the peer finds a difference.
      */
     public Reply treeHashes(NodeId from, Request.TreeHashes request) {
-        partitions.markDamagedAsLost();
+        catchUp.markDamagedAsLost();
         int level = request.level();
         try {
             if (request.indexes().size() > MerkleTree.width(level)) {
@@ -114,14 +103,14 @@ public final class AntiEntropyHandler {
         if (request.leaves().size() > MAX_LEAVES) {
             return unsupported("more than " + MAX_LEAVES + " leaves asked for");
         }
-        partitions.markDamagedAsLost();
+        catchUp.markDamagedAsLost();
         List<LeafEntry> entries = new ArrayList<>();
         for (int leaf : request.leaves()) {
             if (leaf < 0 || leaf >= MerkleTree.LEAVES) {
                 return unsupported("there is no leaf " + leaf);
             }
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            boolean lostNothing = earlierRings.hasLostNothing(partition);
+            boolean lostNothing = catchUp.hasLostNothing(partition);
             boolean mayAnswer = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
             if (!mayAnswer || (lostNothing && !tree.owned().get(partition))) {
                 entries.add(MerkleWalk.mark(leaf, lostNothing));
@@ -134,7 +123,7 @@ public final class AntiEntropyHandler {
     }
 
     public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
-        if (!startup.isPassed() && failureDetector.mayAnswer(from)) {
+        if (catchUp.mayAnswer() != ReadEligibility.YES && failureDetector.mayAnswer(from)) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,

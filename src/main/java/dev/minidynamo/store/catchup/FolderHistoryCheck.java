@@ -59,7 +59,7 @@ public final class FolderHistoryCheck {
 
     private boolean holdsOlderCell;
 
-    public FolderHistoryCheck(
+    FolderHistoryCheck(
             NodeId self,
             Ring ring,
             PurgeHorizon horizon,
@@ -165,7 +165,7 @@ public final class FolderHistoryCheck {
     // ---- for the operator
 
     /** Returns sentences that name the folders in dispute and the remedies, or an empty string. */
-    public String problem() {
+    String problem() {
         List<NodeId> doubted = members(horizon::doubts);
         if (!doubted.isEmpty()) {
             return "This node refuses the data folder of "

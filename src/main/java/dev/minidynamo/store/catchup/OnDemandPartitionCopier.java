@@ -60,7 +60,7 @@ final class OnDemandPartitionCopier {
 
     private void begin(int partition) {
         BitSet selection = PartitionSets.range(partition, partition + 1);
-        long changes = partitions.changes;
+        long changes = partitions.changes();
         List<MerkleSync> open = new ArrayList<>();
         earlierRings
                 .sources(selection)
@@ -72,7 +72,7 @@ final class OnDemandPartitionCopier {
         for (MerkleSync round : List.copyOf(open)) {
             round.start(() -> {
                 open.remove(round);
-                if (changes == partitions.changes) {
+                if (changes == partitions.changes()) {
                     partitions.recordCopied(List.of(round), selection);
                 }
                 if (open.isEmpty() || !partitions.isToCopy(partition)) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * and than this folder. If no owner does, all of them were restored or lost. The value is then
  * kept, because it may be the last copy.
  */
-public final class OutdatedCellDropper {
+final class OutdatedCellDropper {
 
     /** The number of cells that are dropped with one sync of the log. */
     private static final int PAGE_SIZE = 128;
@@ -40,9 +40,9 @@ public final class OutdatedCellDropper {
     private boolean decided;
 
     /** The number of copies that were dropped since the start. */
-    public long dropped;
+    long dropped;
 
-    public OutdatedCellDropper(
+    OutdatedCellDropper(
             Ring ring,
             WalStore store,
             Supplier<List<? extends DroppableCells>> hints,

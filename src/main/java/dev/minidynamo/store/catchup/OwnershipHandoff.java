@@ -21,7 +21,7 @@ import java.util.Deque;
  * Hands over the copies that this node no longer owns after a change of the ring. Each copy is sent
  * to all owners, and deleted here once every one of them has stored it (P4).
  */
-public final class OwnershipHandoff {
+final class OwnershipHandoff {
 
     /** Bounds the values that are in memory at once. */
     private static final int MAX_BATCH_KEYS = 256;
@@ -47,9 +47,9 @@ public final class OwnershipHandoff {
     private boolean pausing;
 
     /** The number of copies that this node has handed over and deleted since it started. */
-    public long handedOver;
+    long handedOver;
 
-    public OwnershipHandoff(
+    OwnershipHandoff(
             NodeId self,
             Ring ring,
             WalStore store,
@@ -70,14 +70,14 @@ public final class OwnershipHandoff {
         this.maxKeysPerSecond = maxKeysPerSecond;
     }
 
-    public void stop() {
+    void stop() {
         stopped = true;
     }
 
     /**
      * Hands over the next copies, unless some are still under way or have just been handed over.
      */
-    public void handOverBatch() {
+    void handOverBatch() {
         if (underWay > 0 || pausing || tree.notOwned() == 0) {
             return;
         }

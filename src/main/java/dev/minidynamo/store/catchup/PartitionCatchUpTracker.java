@@ -19,7 +19,7 @@ import java.util.Collection;
  * <p>After a change of the ring, this node first has to copy some partitions from their earlier
  * owners; {@link UnfinishedRingChanges} decides which.
  */
-public final class PartitionCatchUpTracker {
+final class PartitionCatchUpTracker {
 
     private final NodeId self;
     private final WalStore store;
@@ -29,23 +29,23 @@ public final class PartitionCatchUpTracker {
     private final CompletePartitionsFile completeFile;
 
     /** The partitions that this node still has to compare with their other owners. */
-    final BitSet toCompare = new BitSet();
+    private final BitSet toCompare = new BitSet();
 
     /** The partitions that are new to this node. It may lack any of their keys. */
-    final BitSet gained;
+    private final BitSet gained;
 
     /** The partitions that this node still has to copy from their earlier owners. */
-    final BitSet toCopy = new BitSet();
+    private final BitSet toCopy = new BitSet();
 
     /** Counts losses and changes of the ring. A comparison that began before one proves nothing. */
-    long changes;
+    private long changes;
 
     /** Whether the files may list partitions as complete that are not, or rings that have ended. */
     private boolean outdated = true;
 
     private boolean writing;
 
-    public PartitionCatchUpTracker(
+    PartitionCatchUpTracker(
             NodeId self, WalStore store, MerkleTree tree, UnfinishedRingChanges earlierRings) {
         this.self = self;
         this.store = store;
@@ -66,20 +66,42 @@ public final class PartitionCatchUpTracker {
         return toCopy.get(partition) ? ReadEligibility.FEWER_READS : ReadEligibility.YES;
     }
 
+    BitSet toCompare() {
+        return (BitSet) toCompare.clone();
+    }
+
+    BitSet toCopy() {
+        return (BitSet) toCopy.clone();
+    }
+
+    BitSet gained() {
+        return (BitSet) gained.clone();
+    }
+
+    long changes() {
+        return changes;
+    }
+
+    /** Whether a partition below a node of the Merkle tree is {@link #pending}. */
+    boolean isAnyPendingBelow(int level, int index) {
+        return MerkleTree.isAnyBelow(level, index, toCompare)
+                || MerkleTree.isAnyBelow(level, index, toCopy);
+    }
+
     /** Returns the partitions for which this node may not answer yet. */
-    public BitSet pending() {
+    BitSet pending() {
         BitSet all = (BitSet) toCompare.clone();
         all.or(toCopy);
         return all;
     }
 
     /** Returns the partitions that are new to this node, and that it still has to copy. */
-    public BitSet inTransfer() {
+    BitSet inTransfer() {
         return PartitionSets.and(toCopy, gained);
     }
 
     /** Whether a change of the ring may be unfinished, on this node or on others. */
-    public boolean isChanging() {
+    boolean isChanging() {
         return !toCopy.isEmpty() || !earlierRings.isEmpty();
     }
 
@@ -106,7 +128,7 @@ public final class PartitionCatchUpTracker {
     }
 
     /** Treats the partitions with damaged records as lost. */
-    public void markDamagedAsLost() {
+    void markDamagedAsLost() {
         markLost(partitionsOf(store.damagedLeaves()));
     }
 

@@ -88,7 +88,7 @@ final class PartitionTransfer {
     /** Starts the next round, unless a round with a fast owner is under way. */
     void proceed() {
         long now = clock.monotonicMillis();
-        if (partitions.toCopy.isEmpty()
+        if (partitions.toCopy().isEmpty()
                 || now < pausedUntilMillis
                 || sources.values().stream()
                         .anyMatch(source -> source.round != null && !source.round.isSlow())) {
@@ -96,7 +96,7 @@ final class PartitionTransfer {
         }
         Map<NodeId, BitSet> wanted =
                 earlierRings.sources(
-                        PartitionSets.without(partitions.toCopy, partitions.toCompare));
+                        PartitionSets.without(partitions.toCopy(), partitions.toCompare()));
         wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
         for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
             Source source = next.getValue();
@@ -135,13 +135,13 @@ final class PartitionTransfer {
     private void begin(NodeId peer, Source source) {
         sources.remove(peer);
         sources.put(peer, source);
-        long changes = partitions.changes;
+        long changes = partitions.changes();
         MerkleSync round = syncs.ofAllEntries(peer, source.slice);
         round.endAfter(MAX_KEYS_PER_ROUND);
         source.round = round;
         round.start(() -> {
             partitions.markDamagedAsLost();
-            if (changes == partitions.changes) {
+            if (changes == partitions.changes()) {
                 partitions.recordCopied(List.of(round), source.slice);
                 source.tried.or(round.hasMore ? round.compared : source.slice);
             }

@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * removed during a change. No node joins at such a time, because it would not know the rings before
  * the last one.
  */
-public final class UnfinishedRingChanges {
+final class UnfinishedRingChanges {
 
     private static final BitSet NONE = new BitSet();
 
@@ -55,8 +55,7 @@ public final class UnfinishedRingChanges {
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
 
-    public UnfinishedRingChanges(
-            NodeId self, Ring ring, FailureDetector failureDetector, Disk disk) {
+    UnfinishedRingChanges(NodeId self, Ring ring, FailureDetector failureDetector, Disk disk) {
         this.self = self;
         this.ring = ring;
         this.failureDetector = failureDetector;
@@ -82,7 +81,7 @@ public final class UnfinishedRingChanges {
     }
 
     /** Returns the members of these rings that are no longer in the cluster. */
-    public Set<NodeId> formerMembers() {
+    Set<NodeId> formerMembers() {
         Set<NodeId> former = new TreeSet<>();
         rings.forEach(earlier -> former.addAll(earlier.nodes()));
         former.removeIf(ring::contains);
@@ -116,7 +115,7 @@ public final class UnfinishedRingChanges {
     }
 
     /** Returns a job that writes the file for the next ring, before this node adopts that ring. */
-    public DiskWorker.Job<Boolean> saveBefore(Membership next) {
+    DiskWorker.Job<Boolean> saveBefore(Membership next) {
         return saveJob(unfinished(ring, next));
     }
 
@@ -164,7 +163,7 @@ public final class UnfinishedRingChanges {
      * Whether this node owns a partition or owned it on one of these rings, and has lost nothing of
      * it. It may still lack what it has to copy.
      */
-    public boolean hasLostNothing(int partition) {
+    boolean hasLostNothing(int partition) {
         boolean owner = ring.ownedBy(self).get(partition);
         for (Ring earlier : rings) {
             owner |= earlier.ownedBy(self).get(partition);

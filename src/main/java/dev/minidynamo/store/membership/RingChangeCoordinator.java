@@ -1,6 +1,6 @@
 package dev.minidynamo.store.membership;
 
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -57,7 +57,7 @@ public final class RingChangeCoordinator {
     private final NodesFileRingChange nodesFile;
     private final RingGossip gossip;
     private final RingChangeVoter voter;
-    private final AntiEntropyScheduler antiEntropy;
+    private final CatchUpManager catchUp;
     private final Transport transport;
     private final FailureDetector failureDetector;
     private final Scheduler scheduler;
@@ -83,7 +83,7 @@ public final class RingChangeCoordinator {
             NodesFileRingChange nodesFile,
             RingGossip gossip,
             RingChangeVoter voter,
-            AntiEntropyScheduler antiEntropy,
+            CatchUpManager catchUp,
             Transport transport,
             FailureDetector failureDetector,
             Scheduler scheduler) {
@@ -92,7 +92,7 @@ public final class RingChangeCoordinator {
         this.nodesFile = nodesFile;
         this.gossip = gossip;
         this.voter = voter;
-        this.antiEntropy = antiEntropy;
+        this.catchUp = catchUp;
         this.transport = transport;
         this.failureDetector = failureDetector;
         this.scheduler = scheduler;
@@ -113,7 +113,7 @@ public final class RingChangeCoordinator {
      * string.
      */
     public String fileRefusal() {
-        return nodesFile.refusal(members(), antiEntropy.formerMembers(), failureDetector::isUp);
+        return nodesFile.refusal(members(), catchUp.formerMembers(), failureDetector::isUp);
     }
 
     /**
@@ -390,7 +390,7 @@ public final class RingChangeCoordinator {
                 replies -> {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(current)) {
                         boolean unfinished =
-                                antiEntropy.isRingChanging()
+                                catchUp.isRingChanging()
                                         || !listed.stream().allMatch(failureDetector::mayAnswer);
                         Membership step =
                                 unfinished ? NodesFileRingChange.removalFirst(current, next) : next;

@@ -2,9 +2,10 @@ package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
@@ -132,19 +133,21 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
             if (usesHorizon) {
-                return super.antiEntropyScheduler(ring, store, hints, transport, failureDetector);
+                return super.catchUpManager(ring, store, tree, hints, transport, failureDetector);
             }
-            return new AntiEntropyScheduler(
+            return new CatchUpManager(
                     self,
                     ring,
                     store,
+                    tree,
                     hints::all,
                     transport,
                     failureDetector,

@@ -41,7 +41,7 @@ class CutOffStartIsForeverTest {
         script.run(120_000);
 
         assertThat(script.get(1, key, 2, QuorumMode.STRICT).getClass())
-                .as("after two minutes; n1 is %s", script.node(0).node().antiEntropy().mayAnswer())
+                .as("after two minutes; n1 is %s", script.node(0).node().catchUp().mayAnswer())
                 .isEqualTo(ReadOutcome.Value.class);
     }
 }

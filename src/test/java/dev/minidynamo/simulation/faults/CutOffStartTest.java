@@ -34,7 +34,7 @@ class CutOffStartTest {
     }
 
     private ReadEligibility mayAnswer(int node) {
-        return script.node(node).node().antiEntropy().mayAnswer();
+        return script.node(node).node().catchUp().mayAnswer();
     }
 
     private void write() {

@@ -44,15 +44,13 @@ class FullDiskAfterALongPauseTest {
         script.run(offMillis + 30_000);
 
         assertThat(script.get(0, KEY, 2, QuorumMode.SLOPPY))
-                .as(
-                        "n2 lacks %d partitions",
-                        script.node(1).node().antiEntropy().pendingPartitions())
+                .as("n2 lacks %d partitions", script.node(1).node().catchUp().pendingPartitions())
                 .isInstanceOf(ReadOutcome.Value.class);
 
         script.node(1).endFor(SimNode.End.KILL, 200);
         script.run(5_000);
         Key refused = SimClusterSpec.key(next);
-        assertThat(script.node(1).node().antiEntropy().mayAnswer(refused) == ReadEligibility.YES)
+        assertThat(script.node(1).node().catchUp().mayAnswer(refused) == ReadEligibility.YES)
                 .as("n2 answers for the key that it could not store")
                 .isEqualTo(offMillis < SimNodeOptions.GRACE_MILLIS);
 

@@ -55,7 +55,7 @@ public final class ConvergenceChecker {
                 return node.id + " does not run";
             }
             Node running = node.node();
-            if (running.antiEntropy().mayAnswer() != ReadEligibility.YES) {
+            if (running.catchUp().mayAnswer() != ReadEligibility.YES) {
                 return node.id
                         + " is not synchronised: "
                         + running.antiEntropy().status().notSynchronisedBecause();

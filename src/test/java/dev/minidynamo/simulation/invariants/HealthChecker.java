@@ -42,8 +42,8 @@ public final class HealthChecker {
         if (running == null || node.process().paused()) {
             return;
         }
-        int pending = running.antiEntropy().pendingPartitions();
-        boolean behind = running.antiEntropy().mayAnswer() != ReadEligibility.YES || pending > 0;
+        int pending = running.catchUp().pendingPartitions();
+        boolean behind = running.catchUp().mayAnswer() != ReadEligibility.YES || pending > 0;
         long progress = behind ? pending + running.antiEntropy().status().buriedAsReaped() : 0;
         check(node, "refuses reads", behind, progress);
         check(node, "refuses writes", running.store().cells().status().spaceShort(), 0);

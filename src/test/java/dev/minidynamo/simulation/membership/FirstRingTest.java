@@ -33,7 +33,7 @@ class FirstRingTest {
     }
 
     private boolean answers(SimNode node) {
-        return node.node() != null && node.node().antiEntropy().mayAnswer() == ReadEligibility.YES;
+        return node.node() != null && node.node().catchUp().mayAnswer() == ReadEligibility.YES;
     }
 
     private boolean hasSavedRing(SimNode node) {

@@ -38,7 +38,7 @@ class NewOwnerTest {
                 new Replica(
                         real.store(),
                         real.hints(),
-                        real.antiEntropy()::mayAnswer,
+                        real.catchUp()::mayAnswer,
                         _ -> may,
                         real.timestampGuard(),
                         SiblingLimits.DEFAULT,

@@ -71,7 +71,7 @@ class RingFaultsTest {
         script.node(1).disk().lose();
         script.run(20_000);
         Node filled = script.node(1).node();
-        BitSet pending = filled.antiEntropy().partitionsToCompare();
+        BitSet pending = filled.catchUp().partitionsToCompare();
         assertThat(pending.stream())
                 .isNotEmpty()
                 .allMatch(p -> filled.ring().preferenceList(p).isOwner(dead));

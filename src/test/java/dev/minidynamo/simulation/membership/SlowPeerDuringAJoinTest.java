@@ -56,7 +56,7 @@ class SlowPeerDuringAJoinTest {
         assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         script.run(10_000);
         assertThat(slowReads(read)).as("of 60 reads, ten seconds into the join").isZero();
-        assertThat(script.node(3).node().antiEntropy().partitionsToCompare().cardinality())
+        assertThat(script.node(3).node().catchUp().partitionsToCompare().cardinality())
                 .as("partitions left to copy")
                 .isZero();
     }

@@ -2,9 +2,10 @@ package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Horizon;
@@ -56,16 +57,18 @@ final class FolderMutants {
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
-            return new AntiEntropyScheduler(
+            return new CatchUpManager(
                     self,
                     ring,
                     store,
+                    tree,
                     hints::all,
                     transport,
                     failureDetector,

@@ -10,9 +10,10 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;
@@ -158,16 +159,18 @@ final class HintMutants {
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
-            return new AntiEntropyScheduler(
+            return new CatchUpManager(
                     self,
                     ring,
                     store,
+                    tree,
                     List::of,
                     transport,
                     failureDetector,

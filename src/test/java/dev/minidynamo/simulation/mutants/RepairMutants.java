@@ -10,10 +10,11 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -177,8 +178,8 @@ final class RepairMutants {
         }
 
         @Override
-        protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
-            return key -> antiEntropy.mayAnswer();
+        protected Function<Key, ReadEligibility> mayAnswer(CatchUpManager catchUp) {
+            return key -> catchUp.mayAnswer();
         }
     }
 
@@ -206,18 +207,27 @@ final class RepairMutants {
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public MerkleTree merkleTree(Ring ring, WalStore store) {
+            return super.merkleTree(ownedByAll(), store);
+        }
+
+        @Override
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
+            return super.catchUpManager(
+                    ownedByAll(), store, tree, hints, transport, failureDetector);
+        }
+
+        private Ring ownedByAll() {
             ClusterConfig c = options.cluster();
-            ClusterConfig all =
+            return SimCluster.ring(
                     new ClusterConfig(
-                            c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w());
-            return super.antiEntropyScheduler(
-                    SimCluster.ring(all), store, hints, transport, failureDetector);
+                            c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w()));
         }
     }
 
@@ -244,15 +254,16 @@ final class RepairMutants {
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
             store.setSynchronised(true, () -> {});
             environment.scheduler().execute(() -> {});
-            return super.antiEntropyScheduler(ring, store, hints, transport, failureDetector);
+            return super.catchUpManager(ring, store, tree, hints, transport, failureDetector);
         }
     }
 

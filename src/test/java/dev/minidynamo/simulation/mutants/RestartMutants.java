@@ -8,7 +8,7 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ValueToWrite;
@@ -140,10 +140,10 @@ final class RestartMutants {
         }
 
         @Override
-        protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
+        protected Function<Key, ReadEligibility> mayAnswer(CatchUpManager catchUp) {
             return key -> {
-                counts |= antiEntropy.mayAnswer() == ReadEligibility.CUT_OFF;
-                return counts ? ReadEligibility.YES : antiEntropy.mayAnswer(key);
+                counts |= catchUp.mayAnswer() == ReadEligibility.CUT_OFF;
+                return counts ? ReadEligibility.YES : catchUp.mayAnswer(key);
             };
         }
     }

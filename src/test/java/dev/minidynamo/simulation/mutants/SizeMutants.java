@@ -3,11 +3,12 @@ package dev.minidynamo.simulation.mutants;
 import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
@@ -105,16 +106,18 @@ public final class SizeMutants {
         }
 
         @Override
-        public AntiEntropyScheduler antiEntropyScheduler(
+        public CatchUpManager catchUpManager(
                 Ring ring,
                 WalStore store,
+                MerkleTree tree,
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
-            return new AntiEntropyScheduler(
+            return new CatchUpManager(
                     self,
                     ring,
                     store,
+                    tree,
                     hints::all,
                     transport,
                     failureDetector,

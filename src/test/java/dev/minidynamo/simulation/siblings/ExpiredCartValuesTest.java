@@ -40,8 +40,8 @@ class ExpiredCartValuesTest {
                 new Replica(
                         real.store(),
                         real.hints(),
-                        real.antiEntropy()::mayAnswer,
-                        real.antiEntropy()::mayAnswer,
+                        real.catchUp()::mayAnswer,
+                        real.catchUp()::mayAnswer,
                         inADay(real.timestampGuard(), knowsMajority),
                         SiblingLimits.DEFAULT,
                         new LargeReadLimit(real.environment().scheduler(), Long.MAX_VALUE));

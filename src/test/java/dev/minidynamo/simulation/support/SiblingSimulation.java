@@ -143,7 +143,7 @@ public final class SiblingSimulation {
         }
         for (SimNode member : cluster.members()) {
             Node node = member.node();
-            if (node == null || node.antiEntropy().mayAnswer() != ReadEligibility.YES) {
+            if (node == null || node.catchUp().mayAnswer() != ReadEligibility.YES) {
                 return member.id + " is not there yet";
             }
             node.antiEntropy().setEnabled(true);

@@ -259,7 +259,7 @@ public final class SimScript {
             if (node == null
                     || first == null
                     || node.ring().fingerprint() != first.ring().fingerprint()
-                    || node.antiEntropy().mayAnswer() != ReadEligibility.YES
+                    || node.catchUp().mayAnswer() != ReadEligibility.YES
                     || node.antiEntropy().status().partitionsToSynchronise() > 0
                     || node.antiEntropy().status().strays() > 0) {
                 return false;

@@ -92,6 +92,7 @@ class OwnershipHandoffTest {
                                 () -> node.antiEntropy.status().straysHandedOver() > 0, 10_000))
                 .isTrue();
         boolean[] closed = {false};
+        node.catchUp.stop();
         node.antiEntropy.stop();
         node.store.close(() -> closed[0] = true);
         net.loop.runFor(3_000);

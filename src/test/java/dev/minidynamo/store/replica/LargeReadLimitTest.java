@@ -41,8 +41,8 @@ class LargeReadLimitTest {
             new Replica(
                     node.store(),
                     node.hints(),
-                    node.antiEntropy()::mayAnswer,
-                    node.antiEntropy()::mayAnswer,
+                    node.catchUp()::mayAnswer,
+                    node.catchUp()::mayAnswer,
                     node.timestampGuard(),
                     SiblingLimits.DEFAULT,
                     new LargeReadLimit(node.environment().scheduler(), 2 * LARGE_BYTES));
