@@ -96,8 +96,9 @@ final class NodeRequestHandler implements RequestHandler {
                     onReply.accept(antiEntropy.handler().treeHashes(from, hashes));
             case Request.LeafList leaves -> onReply.accept(antiEntropy.handler().leafList(leaves));
             case Request.Fetch fetch -> antiEntropy.handler().fetch(from, fetch, onReply);
-            case Request.ConfirmTombstones confirm -> reaper.confirm(from, confirm, onReply);
-            case Request.ReapTombstones reap -> reaper.reap(reap, onReply);
+            case Request.ConfirmTombstones confirm ->
+                    reaper.handler().confirm(from, confirm, onReply);
+            case Request.ReapTombstones reap -> reaper.handler().reap(reap, onReply);
             case Request.ShareRing(Membership theirs) -> gossip.share(theirs, onReply);
             case Request.PrepareChange() -> onReply.accept(ringChanges.prepared());
             case Request.ChangeRing change -> ringChanges.handle(from, change, onReply);

@@ -8,15 +8,19 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexPageWalk;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.CellMerge;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Shortens the stored version vectors of keys that keep siblings, even while clients write them.
@@ -29,17 +33,23 @@ import java.util.List;
 final class VectorPruner {
 
     /** Longer than a write can be under way, and than clocks can differ. */
-    static final long MIN_AGE_MILLIS = 600_000;
+    private static final long MIN_AGE_MILLIS = 600_000;
+
+    /** Few, because pruning keeps several copies of each key in memory. */
+    private static final int PAGE_SIZE = 4;
 
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
+    private final long graceBeganMillis;
+
+    /** The time before which entries are replaced. */
     private final long beforeMillis;
 
     /**
-     * @param beforeMillis the time before which entries are replaced
+     * @param graceBeganMillis the present time minus the grace
      */
     VectorPruner(
             NodeId self,
@@ -47,17 +57,34 @@ final class VectorPruner {
             WalStore store,
             BackgroundRequests requests,
             FailureDetector failureDetector,
-            long beforeMillis) {
+            long graceBeganMillis,
+            long graceMillis) {
         this.self = self;
         this.ring = ring;
         this.store = store;
         this.requests = requests;
         this.failureDetector = failureDetector;
-        this.beforeMillis = beforeMillis;
+        this.graceBeganMillis = graceBeganMillis;
+        this.beforeMillis = graceBeganMillis + Math.max(0, graceMillis - MIN_AGE_MILLIS);
+    }
+
+    /**
+     * Prunes long vectors as soon as possible, and short ones once the key has rested for the
+     * grace.
+     */
+    void pruneAll(Scheduler scheduler, BooleanSupplier running, Runnable done) {
+        IndexPageWalk.forEachPage(
+                scheduler,
+                leaf ->
+                        running.getAsBoolean()
+                                ? store.siblings(graceBeganMillis, leaf, PAGE_SIZE)
+                                : IndexEntryPage.NONE,
+                (keys, next) -> Scheduler.forEach(keys, this::prune, next),
+                done);
     }
 
     /** Shortens the version vector of a key, if it has old entries and all nodes answer. */
-    void prune(IndexEntry meta, Runnable done) {
+    private void prune(IndexEntry meta, Runnable done) {
         Key key = meta.key();
         if (!ring.owners(key).getFirst().equals(self)
                 || !(store.read(key) instanceof Reply.Found(Siblings held))) {
