@@ -24,8 +24,6 @@ final class Get {
     private final VersionSource versionSource;
     private final ReadRepairer repairer;
     private final RoundRunner runner;
-    private final RequestDeadline deadline;
-    private final BytesInFlight.Share memory;
     private final Consumer<ReadOutcome> done;
 
     /** The replicas and quorums on the current ring. */
@@ -44,16 +42,12 @@ final class Get {
             VersionSource versionSource,
             ReadRepairer repairer,
             RoundRunner runner,
-            RequestDeadline deadline,
-            BytesInFlight.Share memory,
             Consumer<ReadOutcome> done) {
         this.key = key;
         this.options = options;
         this.versionSource = versionSource;
         this.repairer = repairer;
         this.runner = runner;
-        this.deadline = deadline;
-        this.memory = memory;
         this.done = done;
         prepare(replicas);
     }
@@ -69,7 +63,7 @@ final class Get {
     }
 
     void start() {
-        if (memory.isNodeFull()) {
+        if (runner.memory().isNodeFull()) {
             reject(BytesInFlight.OVERLOADED);
         } else {
             read();
@@ -127,7 +121,7 @@ final class Get {
 
     private void answer(ReadOutcome outcome) {
         runner.onClientAnswered();
-        if (memory.isNodeHalfFull()) {
+        if (runner.memory().isNodeHalfFull()) {
             readRound.releaseValues();
         }
         done.accept(outcome);
@@ -147,7 +141,7 @@ final class Get {
                 && writeRound == null
                 && newest != null
                 && readRound.isOver()
-                && !deadline.isTooOldToWrite()) {
+                && !runner.deadline().isTooOldToWrite()) {
             for (RoundParticipant stale : readRound.staleOwners()) {
                 repairer.repair(stale.id, key, newest, options.timeoutMillis());
             }
@@ -157,7 +151,7 @@ final class Get {
 
     private void releaseMemoryUnlessRepairMayFollow() {
         if (writeRound != null || readRound.newest() == null || !readRound.awaitsReplies()) {
-            memory.release();
+            runner.memory().release();
         }
     }
 }

@@ -45,8 +45,6 @@ sealed class Put permits SiblingPut {
     final VersionSource versionSource;
     final DotChainCache chains;
     final RoundRunner runner;
-    private final RequestDeadline deadline;
-    private final BytesInFlight.Share memory;
     private final Consumer<WriteOutcome> done;
 
     /** The replicas and quorums on the current ring. */
@@ -71,8 +69,6 @@ sealed class Put permits SiblingPut {
             VersionSource versionSource,
             DotChainCache chains,
             RoundRunner runner,
-            RequestDeadline deadline,
-            BytesInFlight.Share memory,
             Consumer<WriteOutcome> done) {
         this.key = key;
         this.value = value;
@@ -83,16 +79,14 @@ sealed class Put permits SiblingPut {
         this.versionSource = versionSource;
         this.chains = chains;
         this.runner = runner;
-        this.deadline = deadline;
-        this.memory = memory;
         this.done = done;
     }
 
     final void start() {
-        if (memory.isNodeFull()) {
+        if (runner.memory().isNodeFull()) {
             reject(BytesInFlight.OVERLOADED);
         } else {
-            memory.add(key.bytes().length + (value == null ? 0 : value.bytes().length));
+            runner.memory().add(key.bytes().length + (value == null ? 0 : value.bytes().length));
             readIfNeeded();
         }
     }
@@ -139,7 +133,7 @@ sealed class Put permits SiblingPut {
         String refusal = versionSource.refusal();
         if (refusal != null) {
             reject(refusal);
-        } else if (deadline.hasPassed()) {
+        } else if (runner.deadline().hasPassed()) {
             reject(
                     "this node does not yet know the other nodes' clocks, or has yet to store a"
                             + " bound for its timestamps; both take a few seconds after a start");
@@ -184,7 +178,7 @@ sealed class Put permits SiblingPut {
     final void answer(WriteOutcome outcome) {
         runner.onClientAnswered();
         done.accept(outcome);
-        memory.release();
+        runner.memory().release();
     }
 
     // ---- errors

@@ -121,13 +121,11 @@ public class QuorumCoordinator {
             @Nullable ValueToWrite value,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
-        RequestDeadline deadline = newDeadline(options);
-        BytesInFlight.Share memory = bytesInFlight.newShare();
-        RoundRunner runner = newRunner(deadline, memory);
+        RoundRunner runner = newRunner(options);
         ReplicaSelector replicas = replicasOf(key, options);
-        Consumer<WriteOutcome> countAndAnswer =
+        Consumer<WriteOutcome> answer =
                 outcome -> {
-                    counters.countWrite(options.mode(), outcome, deadline.elapsedNanos());
+                    counters.countWrite(options.mode(), outcome, runner.deadline().elapsedNanos());
                     done.accept(outcome);
                 };
         Put put =
@@ -140,9 +138,7 @@ public class QuorumCoordinator {
                                 versionSource,
                                 chains,
                                 runner,
-                                deadline,
-                                memory,
-                                countAndAnswer)
+                                answer)
                         : new Put(
                                 key,
                                 value,
@@ -151,20 +147,16 @@ public class QuorumCoordinator {
                                 versionSource,
                                 chains,
                                 runner,
-                                deadline,
-                                memory,
-                                countAndAnswer);
+                                answer);
         runner.onRingChange(() -> put.restart(replicasOf(key, options)));
         put.start();
     }
 
     public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
-        RequestDeadline deadline = newDeadline(options);
-        BytesInFlight.Share memory = bytesInFlight.newShare();
-        RoundRunner runner = newRunner(deadline, memory);
-        Consumer<ReadOutcome> countAndAnswer =
+        RoundRunner runner = newRunner(options);
+        Consumer<ReadOutcome> answer =
                 outcome -> {
-                    counters.countRead(options.mode(), outcome, deadline.elapsedNanos());
+                    counters.countRead(options.mode(), outcome, runner.deadline().elapsedNanos());
                     done.accept(outcome);
                 };
         Get get =
@@ -175,27 +167,21 @@ public class QuorumCoordinator {
                         versionSource,
                         repairer,
                         runner,
-                        deadline,
-                        memory,
-                        countAndAnswer);
+                        answer);
         runner.onRingChange(() -> get.restart(replicasOf(key, options)));
         runner.onLateReply(get::repairIfComplete);
         get.start();
     }
 
-    private RequestDeadline newDeadline(OperationOptions options) {
-        return new RequestDeadline(clock, options.timeoutMillis(), limits.maxOperationMillis());
-    }
-
-    private RoundRunner newRunner(RequestDeadline deadline, BytesInFlight.Share memory) {
+    private RoundRunner newRunner(OperationOptions options) {
         return new RoundRunner(
                 ring,
                 transport,
                 scheduler,
                 clock,
                 versionSource,
-                deadline,
-                memory,
+                new RequestDeadline(clock, options.timeoutMillis(), limits.maxOperationMillis()),
+                bytesInFlight.newShare(),
                 counters,
                 () -> stopped);
     }

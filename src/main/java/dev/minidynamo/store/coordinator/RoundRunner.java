@@ -80,6 +80,15 @@ final class RoundRunner {
         this.ringFingerprint = ring.fingerprint();
     }
 
+    RequestDeadline deadline() {
+        return deadline;
+    }
+
+    /** Returns the request's share of the memory for values in flight. */
+    BytesInFlight.Share memory() {
+        return memory;
+    }
+
     /** Sets the step that starts the request again on a new ring. */
     void onRingChange(Runnable step) {
         restart = step;

@@ -32,10 +32,8 @@ final class SiblingPut extends Put {
             VersionSource versionSource,
             DotChainCache chains,
             RoundRunner runner,
-            RequestDeadline deadline,
-            BytesInFlight.Share memory,
             Consumer<WriteOutcome> done) {
-        super(key, value, options, replicas, versionSource, chains, runner, deadline, memory, done);
+        super(key, value, options, replicas, versionSource, chains, runner, done);
         this.context = options.context() == null ? Siblings.NONE : options.context();
     }
 
