@@ -307,26 +307,26 @@ public class NodeAssembly {
         // The parts send through the transport, also to this node. So it learns of them last.
         transport.connect(
                 new LocalOrRemoteTransport.Parts(
-                        handler(handler, ring, store, hints),
-                        failureDetector,
-                        gossip,
-                        store.horizon()));
+                        handler, failureDetector, gossip, store.horizon()));
 
-        return new Node(
-                options,
-                environment,
-                ring,
-                store,
-                hints,
-                catchUp,
-                antiEntropy,
-                coordinator,
-                transport,
-                failureDetector,
-                timestampGuard,
-                reaper,
-                gossip,
-                ringChanges);
+        Node node =
+                new Node(
+                        options,
+                        environment,
+                        ring,
+                        store,
+                        hints,
+                        catchUp,
+                        antiEntropy,
+                        coordinator,
+                        transport,
+                        failureDetector,
+                        timestampGuard,
+                        reaper,
+                        gossip,
+                        ringChanges);
+        onAssembled(node);
+        return node;
     }
 
     // ---- details that subclasses override
@@ -349,9 +349,6 @@ public class NodeAssembly {
         return catchUp::mayAnswer;
     }
 
-    /** Returns the handler of requests; a subclass may wrap the real one. */
-    protected RequestHandler handler(
-            RequestHandler real, Ring ring, WalStore store, HintManager hints) {
-        return real;
-    }
+    /** Runs before the node starts. A subclass may {@link Node#intercept} its requests here. */
+    protected void onAssembled(Node node) {}
 }

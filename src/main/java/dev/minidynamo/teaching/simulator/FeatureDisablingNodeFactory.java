@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
@@ -165,8 +166,11 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
         }
 
         @Override
-        protected RequestHandler handler(
-                RequestHandler real, Ring ring, WalStore store, HintManager hints) {
+        protected void onAssembled(Node node) {
+            node.intercept(real -> withoutDisabledParts(real, node.store()));
+        }
+
+        private RequestHandler withoutDisabledParts(RequestHandler real, WalStore store) {
             return (from, request, onReply) -> {
                 Reply fake = substituteReply(request);
                 if (fake == null) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
@@ -169,8 +170,11 @@ final class MutantSeams {
         }
 
         @Override
-        protected RequestHandler handler(
-                RequestHandler real, Ring ring, WalStore store, HintManager hints) {
+        protected void onAssembled(Node node) {
+            node.intercept(real -> tampered(real, node.store(), node.hints()));
+        }
+
+        private RequestHandler tampered(RequestHandler real, WalStore store, HintManager hints) {
             Parts parts =
                     new Parts(
                             real::handle,

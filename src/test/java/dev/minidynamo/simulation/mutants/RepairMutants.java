@@ -8,6 +8,7 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.requests;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
@@ -296,10 +297,8 @@ final class RepairMutants {
             return new SimNodeFactory.Production(
                     options, SimNodeFactory.withRemote(environment, wrong)) {
                 @Override
-                protected RequestHandler handler(
-                        RequestHandler answering, Ring ring, WalStore store, HintManager hints) {
-                    own[0] = answering;
-                    return answering;
+                protected void onAssembled(Node node) {
+                    node.intercept(answering -> own[0] = answering);
                 }
             };
         }

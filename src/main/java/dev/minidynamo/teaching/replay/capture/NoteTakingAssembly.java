@@ -1,15 +1,13 @@
 package dev.minidynamo.teaching.replay.capture;
 
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.ports.NodeEnvironment;
-import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
@@ -73,9 +71,9 @@ public final class NoteTakingAssembly extends NodeAssembly {
     }
 
     @Override
-    protected RequestHandler handler(
-            RequestHandler real, Ring ring, WalStore store, HintManager hints) {
-        CopyNoteTaker copies = new CopyNoteTaker(buffer, store, hints);
+    protected void onAssembled(Node node) {
+        Ring ring = node.ring();
+        CopyNoteTaker copies = new CopyNoteTaker(buffer, node.store(), node.hints());
         copies.noteHints();
         noteRingAndFaults(ring);
         environment
@@ -87,7 +85,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
                             noteRingAndFaults(ring);
                             buffer.sampleMoreKeys();
                         });
-        return new MessageNoteTaker(buffer).handling(self, real, copies);
+        node.intercept(real -> new MessageNoteTaker(buffer).handling(self, real, copies));
     }
 
     /** Notes a changed ring and changed faults of links. */
