@@ -43,7 +43,7 @@ class SeedRunnerTest {
                 .filter(mutant -> mutant.name().equals(name))
                 .findFirst()
                 .orElseThrow()
-                .blueprint();
+                .nodeFactory();
     }
 
     private static Matcher reportOf(SimNodeFactory mutant) {

@@ -51,8 +51,7 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
 
     @Override
     public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
-        NodeEnvironment lacking =
-                SimNodeFactory.withRemote(environment, sendingThrough(environment));
+        NodeEnvironment lacking = environment.withRemote(sendingThrough(environment));
         if (!disabled.contains(OptionalStoreFeature.SIBLINGS)) {
             return new PartialNode(options, lacking);
         }

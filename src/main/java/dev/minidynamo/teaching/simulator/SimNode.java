@@ -53,7 +53,6 @@ public final class SimNode {
     private boolean newcomer;
     private boolean gone;
     private int file;
-    private @Nullable ClusterConfig startedWith;
     private int ring;
     private boolean healed;
     private long heldDownUntilMillis;
@@ -103,11 +102,6 @@ public final class SimNode {
             ring = cluster.numberOf(running.ring());
         }
         return ring;
-    }
-
-    /** Returns the {@code nodes.json} of the last start, or null before the first start. */
-    public @Nullable ClusterConfig startedWith() {
-        return startedWith;
     }
 
     /** Returns the node if its process is running and has opened its files, or else null. */
@@ -236,7 +230,6 @@ public final class SimNode {
     private void run(Node assembled, ClusterConfig config) {
         node = assembled;
         last = assembled;
-        startedWith = config;
         admission = cluster.nodeFactory.admission(assembled, config);
         cluster.listener().opened(this, assembled);
         assembled.gossip().onChange(members -> ring());

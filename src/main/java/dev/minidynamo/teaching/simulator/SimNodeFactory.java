@@ -9,7 +9,6 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.RequestBatch;
-import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
@@ -31,11 +30,6 @@ public interface SimNodeFactory {
                         sender -> node.ring().members().contains(sender),
                         SimNodeOptions.MESSAGE_AGE_MILLIS)
                 ::refusal;
-    }
-
-    /** Returns a copy of the ports with another transport to the peers. */
-    static NodeEnvironment withRemote(NodeEnvironment environment, Transport remote) {
-        return environment.withRemote(remote);
     }
 
     /** Returns the reason to refuse a batch of requests, or null to accept it. */

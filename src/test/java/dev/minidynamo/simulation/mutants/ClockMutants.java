@@ -88,7 +88,8 @@ final class ClockMutants {
                         FaultKind.HOLD));
         all.add(
                 new Mutant(
-                        "a peer that was down once is never asked again", new GrudgingBlueprint()));
+                        "a peer that was down once is never asked again",
+                        new GrudgingNodeFactory()));
         all.add(
                 new Mutant(
                         "an old backup passes for the last data",
@@ -155,7 +156,7 @@ final class ClockMutants {
         }
     }
 
-    /** A blueprint that lets other batches in. */
+    /** A factory of nodes that lets other batches in. */
     private record Admitting(SimNodeFactory base, Judge judge) implements SimNodeFactory {
 
         interface Judge {
@@ -174,7 +175,7 @@ final class ClockMutants {
         }
     }
 
-    private static final class GrudgingBlueprint implements SimNodeFactory {
+    private static final class GrudgingNodeFactory implements SimNodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {

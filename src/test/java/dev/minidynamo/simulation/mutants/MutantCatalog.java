@@ -29,7 +29,7 @@ public final class MutantCatalog {
      * @param mayShowIn whether it may do anything wrong in a plan
      */
     public record Mutant(
-            String name, SimNodeFactory blueprint, Predicate<SimulationPlan> mayShowIn) {
+            String name, SimNodeFactory nodeFactory, Predicate<SimulationPlan> mayShowIn) {
 
         /** A bug that some faults bring out, or that needs none of them. */
         Mutant(String name, SimNodeFactory nodeFactory, FaultKind... where) {

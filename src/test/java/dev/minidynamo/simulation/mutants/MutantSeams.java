@@ -72,10 +72,8 @@ final class MutantSeams {
 
     static SimNodeFactory sending(Sending change) {
         return ports(p ->
-                SimNodeFactory.withRemote(
-                        p,
-                        (to, request, priority, timeout, onReply) ->
-                                change.send(p.remote(), to, request, priority, timeout, onReply)));
+                p.withRemote((to, request, priority, timeout, onReply) ->
+                        change.send(p.remote(), to, request, priority, timeout, onReply)));
     }
 
     /** Replies to some requests are changed on their way back. */

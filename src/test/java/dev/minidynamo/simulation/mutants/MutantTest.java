@@ -120,7 +120,7 @@ class MutantTest {
 
     /** What breaks with the planted bug, and not without it; null if nothing does. */
     private static InvariantViolation violation(MutantCatalog.Mutant mutant, SimulationPlan plan) {
-        InvariantViolation found = Simulation.run(plan, mutant.blueprint(), false).violation();
+        InvariantViolation found = Simulation.run(plan, mutant.nodeFactory(), false).violation();
         return found != null && Simulation.run(plan).violation() == null ? found : null;
     }
 

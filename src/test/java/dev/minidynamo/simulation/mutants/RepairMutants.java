@@ -238,20 +238,18 @@ final class RepairMutants {
         AlwaysSynchronised(NodeOptions options, NodeEnvironment environment) {
             super(
                     options,
-                    SimNodeFactory.withRemote(
-                            environment,
-                            (to, request, priority, timeout, onReply) ->
-                                    environment
-                                            .remote()
-                                            .send(
-                                                    to,
-                                                    request,
-                                                    priority,
-                                                    timeout,
-                                                    reply ->
-                                                            onReply.accept(
-                                                                    MutantSeams.withoutMark(
-                                                                            request, reply)))));
+                    environment.withRemote((to, request, priority, timeout, onReply) ->
+                            environment
+                                    .remote()
+                                    .send(
+                                            to,
+                                            request,
+                                            priority,
+                                            timeout,
+                                            reply ->
+                                                    onReply.accept(
+                                                            MutantSeams.withoutMark(
+                                                                    request, reply)))));
         }
 
         @Override
@@ -294,8 +292,7 @@ final class RepairMutants {
                                 };
                         real.send(to, other, priority, timeout, compare);
                     };
-            return new SimNodeFactory.Production(
-                    options, SimNodeFactory.withRemote(environment, wrong)) {
+            return new SimNodeFactory.Production(options, environment.withRemote(wrong)) {
                 @Override
                 protected void onAssembled(Node node) {
                     node.intercept(answering -> own[0] = answering);

@@ -63,7 +63,7 @@ final class ReplicaMutants {
                                                                                                 t)
                                                                         ? new Reply.Missing()
                                                                         : reply)))));
-        all.add(new Mutant("a replica answers reads from a cache", new CachingBlueprint()));
+        all.add(new Mutant("a replica answers reads from a cache", new CachingNodeFactory()));
         all.add(
                 new Mutant(
                         "two keys become one",
@@ -111,7 +111,7 @@ final class ReplicaMutants {
         return key.equals(Key.utf8("key-1")) ? Key.utf8("key-0") : key;
     }
 
-    private static final class CachingBlueprint implements SimNodeFactory {
+    private static final class CachingNodeFactory implements SimNodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {

@@ -26,7 +26,7 @@ public final class SiblingMutants {
      *
      * @param name what the code would do wrong, in one sentence
      */
-    public record Mutant(String name, SimNodeFactory blueprint) {
+    public record Mutant(String name, SimNodeFactory nodeFactory) {
 
         @Override
         public String toString() {

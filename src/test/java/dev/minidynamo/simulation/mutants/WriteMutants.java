@@ -255,8 +255,7 @@ final class WriteMutants {
                             environment.remote().send(to, request, priority, timeout, onReply);
                         }
                     };
-            return new SimNodeFactory.Production(
-                    options, SimNodeFactory.withRemote(environment, asking));
+            return new SimNodeFactory.Production(options, environment.withRemote(asking));
         };
     }
 

@@ -57,19 +57,16 @@ public final class SimScript {
 
         private NodeEnvironment talkingToOlder(NodeEnvironment ports) {
             Transport real = ports.remote();
-            return SimNodeFactory.withRemote(
-                    ports,
-                    (to, request, priority, timeout, onReply) -> {
-                        boolean unknown =
-                                to.equals(older) && request instanceof Request.PrepareChange;
-                        Reply no = new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, "");
-                        real.send(
-                                to,
-                                request,
-                                priority,
-                                timeout,
-                                reply -> onReply.accept(unknown ? no : reply));
-                    });
+            return ports.withRemote((to, request, priority, timeout, onReply) -> {
+                boolean unknown = to.equals(older) && request instanceof Request.PrepareChange;
+                Reply no = new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, "");
+                real.send(
+                        to,
+                        request,
+                        priority,
+                        timeout,
+                        reply -> onReply.accept(unknown ? no : reply));
+            });
         }
 
         @Override
