@@ -17,7 +17,7 @@ final class ScenarioCatalog {
                             FailureScenarios::handoff),
                     new Scenario(
                             "tombstone",
-                            "A delete stays a delete",
+                            "A delete that stays deleted",
                             "A replica that was down during a delete comes back with the old"
                                     + " values. Handoff, read repair and anti-entropy do not spread"
                                     + " them: the keys stay deleted.",
