@@ -39,6 +39,7 @@ class BytesTest {
         Method method =
                 Stream.of(plain.getMethods())
                         .filter(one -> one.getName().equals(name))
+                        .filter(one -> one.getParameterCount() == arguments.length)
                         .findFirst()
                         .orElseThrow();
         return method.invoke(null, arguments);
