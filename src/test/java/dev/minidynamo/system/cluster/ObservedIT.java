@@ -213,7 +213,11 @@ class ObservedIT {
     @Test
     void eachLineOfTheLogIsAnObjectOfTheElasticCommonSchemaOnRequest() {
         JsonMapper json = JsonMapper.builder().build();
-        List<String> lines = cluster.log("n1").lines().toList();
+        List<String> lines =
+                cluster.log("n1")
+                        .lines()
+                        .filter(line -> !line.startsWith("Picked up JAVA_TOOL_OPTIONS"))
+                        .toList();
         assertThat(lines).isNotEmpty();
         for (String line : lines) {
             JsonNode event = json.readTree(line);
