@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+import java.io.IOException;
 import java.util.List;
 
 @DisplayName("Hints are kept, found and delivered (P2, P4)")
@@ -124,5 +126,18 @@ class HintManagerTest {
         assertThat(fixture.drained(60_000)).isTrue();
         assertThat(fixture.own.held).hasSize(400);
         assertThat(fixture.fatal).isEmpty();
+    }
+
+    @Test
+    void aNodeEndsIfItCannotCreateTheLogForATarget() {
+        HintFixture broken = HintFixture.started();
+        broken.disk.setFaults((operation, _, _) ->
+                operation == SimDisk.Operation.CREATE
+                        ? new IOException("Input/output error")
+                        : null);
+
+        assertThat(broken.store(HintFixture.N2, "key", broken.cell("value"))).isNull();
+        assertThat(broken.fatal)
+                .containsExactly("the hint log for n2 cannot be made: Input/output error");
     }
 }

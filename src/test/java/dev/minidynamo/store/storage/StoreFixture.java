@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
@@ -61,20 +62,20 @@ final class StoreFixture {
         progress.clear();
         store = null;
         refused = null;
-        WalStore.open(
-                SimPorts.of(
-                        loop,
-                        process,
-                        disk,
-                        SimPorts.clock(loop, START_MILLIS),
-                        random,
-                        fatal::add,
-                        progress::add),
-                options,
-                opened -> store = opened,
-                failure -> refused = failure);
+        WalStore.open(ports(), options, opened -> store = opened, failure -> refused = failure);
         loop.runUntil(() -> store != null || refused != null || process.ended(), MINUTE);
         return this;
+    }
+
+    NodeEnvironment ports() {
+        return SimPorts.of(
+                loop,
+                process,
+                disk,
+                SimPorts.clock(loop, START_MILLIS),
+                random,
+                fatal::add,
+                progress::add);
     }
 
     WalStore store() {

@@ -171,6 +171,19 @@ class KeysPageIT {
     }
 
     @Test
+    void aListThatBeginsWithDeletedKeysShowsTheOthers() {
+        for (int i = 0; i < 40; i++) {
+            cluster.send("DELETE", cluster.url("n1") + "/kv/list-%02d".formatted(i), null);
+        }
+        cluster.send("PUT", cluster.url("n1") + "/kv/list-zz", "value", "Content-Type", TEXT);
+        expect("list-zz", "value", TEXT);
+
+        open("prefix=list-");
+
+        seen(rows()).hasText(new String[] {"list-zz"});
+    }
+
+    @Test
     void anEditKeepsTypeAndExpiryAndTheListKeepsItsPlace() {
         open("prefix=user/3");
         page.locator("#next").click();

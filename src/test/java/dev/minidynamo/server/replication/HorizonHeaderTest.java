@@ -1,0 +1,17 @@
+package dev.minidynamo.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HorizonHeaderTest {
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = {"", "7", "7/", "/7", "a/b", "1/2/3", "99999999999999999999/1"})
+    void aMalformedHeaderCountsAsMissing(String value) {
+        assertThat(HorizonHeader.parse(value)).isNull();
+    }
+}
