@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
@@ -54,9 +55,13 @@ class RemoteControlTest {
         ExternalProgram.SHELL.require();
     }
 
+    /** WireMock's first answer can take longer than the product waits for a node. */
     @BeforeEach
-    void start() {
+    void startAndWarmUp() throws IOException {
         server.start();
+        server.stubFor(post("/warm-up").willReturn(aResponse().withStatus(204)));
+        HTTP.send("POST", address(), "/warm-up", null, Duration.ofMinutes(1));
+        server.resetAll();
     }
 
     @AfterEach
