@@ -99,7 +99,7 @@ final class LivePageTexts {
 
         NodeReport report = node.report();
         long reportedAt = node.answering() ? snapshot.atMillis() : node.lastReport().atMillis();
-        Map<String, String> figures = figures(report, reportedAt);
+        Map<String, String> figures = figures(node.view().id(), report, reportedAt);
         if (report.store().snapshot().atMillis() == 0 && hasLoadedSnapshot(node)) {
             figures.put("snapshot", "before its start");
         }
@@ -115,7 +115,7 @@ final class LivePageTexts {
     }
 
     /** Returns the figures of a node, from its last report. */
-    private Map<String, String> figures(NodeReport node, long now) {
+    private Map<String, String> figures(NodeId id, NodeReport node, long now) {
         StoreStatus store = node.store();
         String segments = DisplayFormat.count(store.log().segments(), "segment");
         Map<String, String> figures = new TreeMap<>();
@@ -126,7 +126,7 @@ final class LivePageTexts {
         figures.put("sync", DisplayFormat.micros(store.log().syncP99Nanos() / 1000));
         figures.put("snapshot", DisplayFormat.ago(store.snapshot().atMillis(), now));
         figures.put("ae", antiEntropy(node.antiEntropy(), now));
-        figures.put("divergence", divergence(node));
+        figures.put("divergence", divergence(id, node));
         figures.put("clock", DisplayFormat.signedMillis(node.clock().offsetMillis()));
         figures.put("uptime", DisplayFormat.duration(now - node.startedMillis()));
         return figures;
@@ -174,13 +174,13 @@ final class LivePageTexts {
         return node.healthy() && !node.report().synchronised() ? "not yet synchronised" : "";
     }
 
-    private String divergence(NodeReport node) {
+    private String divergence(NodeId id, NodeReport node) {
         if (snapshot.isDivergenceKnown()) {
             return DisplayFormat.number(node.differing());
         }
         long differing =
                 snapshot.copies().rows().stream()
-                        .filter(row -> row.differs() && row.owners().contains(node.node()))
+                        .filter(row -> row.differs() && row.owners().contains(id))
                         .count();
         return differing == 0 ? "unknown" : "at least " + DisplayFormat.number(differing);
     }

@@ -16,6 +16,7 @@ import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
@@ -103,6 +104,21 @@ class LivePageTextsTest {
                 .containsEntry("n2.keys", "–")
                 .containsEntry("n2.uptime", "–")
                 .containsEntry("n2.asof", "has not answered yet");
+    }
+
+    @Test
+    void copiesThatDifferAreCountedAlthoughANodeHasNeverAnswered() {
+        NodeSnapshot silent =
+                new NodeSnapshot(
+                        view("n2", ProcessState.STARTING, ""),
+                        NodeCondition.STARTING,
+                        NOW,
+                        LastReport.NOTHING);
+        SampleCopies copies = new SampleCopies();
+        copies.copy("tea", "black", 60_000, "n3").copy("tea", "mint", 30_000, "n1");
+        assertThat(values(copies.in(with(healthy(3), silent))))
+                .containsEntry("n1.divergence", "at least 1")
+                .containsEntry("n2.divergence", "–");
     }
 
     @Test
