@@ -23,6 +23,7 @@ export const showHelp = () => document.getElementById("keys-help").showModal();
 
 function press(event) {
   const key = keyName(event);
+  if (key === "Escape" && document.querySelector(":popover-open")) return; // The browser closes it.
   if (key === "?") showHelp();
   else if (key === "Escape" && document.getElementById("plan")) closePlan();
   else if (key === "Escape") document.getElementById("close-hints")?.click();

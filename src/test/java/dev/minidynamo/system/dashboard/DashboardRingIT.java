@@ -60,7 +60,7 @@ class DashboardRingIT extends DashboardFixture {
         }
 
         page.labelled("Remove n3").click();
-        seen(page.find("#plan-result .problem")).containsText("add another one first");
+        seen(page.find("#plan-result .problem")).containsText("add another node first");
 
         page.find("#add-node").click();
         seen(page.find("#plan")).isVisible();
