@@ -331,6 +331,22 @@ class KeysPageIT {
     }
 
     @Test
+    void theBrowserAsksBeforeAnUnsavedTextIsLost() {
+        openKey("user/401/name");
+        List<String> dialogs = new ArrayList<>();
+        page.onDialog(dialog -> dialogs.add(dialog.type()));
+        rows().getByText("user/401/profile").click();
+        page.waitForURL(url -> url.contains("profile"));
+        assertThat(dialogs).isEmpty();
+
+        editor().fill("not saved");
+        rows().getByText("user/401/name").click();
+
+        seen(editor()).hasValue("name 401");
+        assertThat(dialogs).containsExactly("beforeunload");
+    }
+
+    @Test
     void storedPagesNeverRun() {
         for (String key : List.of("page.html", "page.svg")) {
             openKey(key);

@@ -83,8 +83,12 @@ public final class Chromium implements AutoCloseable {
         });
         page.onPageError(scriptErrors::add);
         page.onDialog(dialog -> {
-            scriptErrors.add("A script opened a dialog: " + dialog.message());
-            dialog.dismiss();
+            if (dialog.type().equals("beforeunload")) {
+                dialog.accept();
+            } else {
+                scriptErrors.add("A script opened a dialog: " + dialog.message());
+                dialog.dismiss();
+            }
         });
         page.onRequestFinished(request -> noteEnd(request, "the dashboard ended it"));
         page.onRequestFailed(request -> noteEnd(request, request.failure()));
@@ -114,7 +118,7 @@ public final class Chromium implements AutoCloseable {
         return foreignRequests;
     }
 
-    /** Errors that no script caught, and dialogs, which no script of ours opens. */
+    /** Errors that no script caught, and dialogs other than the question before leaving a page. */
     public List<String> scriptErrors() {
         return scriptErrors;
     }
