@@ -40,6 +40,12 @@ final class HintDelivery {
     /** A hint waits behind the requests of clients, and for a sync on its target. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
+    /**
+     * While a target is down, its hints are searched for those that have become too old. A search
+     * that finds none is repeated this often within the maximum age of a hint: every 30 seconds.
+     */
+    private static final int SEARCHES_PER_MAX_AGE = 360;
+
     private final HintRateLimiter rateLimiter = new HintRateLimiter();
     private final TargetHintQueue queue;
     private final LocalReplica replica;
@@ -47,6 +53,7 @@ final class HintDelivery {
     private final FailureDetector failureDetector;
     private final Scheduler scheduler;
     private final Clock clock;
+    private final long searchPeriodMillis;
     private final BooleanSupplier paused;
 
     /**
@@ -56,6 +63,13 @@ final class HintDelivery {
     private final Map<Key, Version> unreadable = new HashMap<>();
 
     private int nextLeaf;
+
+    /** Whether a hint has been due since the search began at the first leaf. */
+    private boolean searchFoundAny;
+
+    /** The monotonic time before which no search begins while the target is down. */
+    private long nextSearchMillis = Long.MIN_VALUE;
+
     private boolean closed;
     private Scheduler.@Nullable Timer pause;
 
@@ -71,6 +85,7 @@ final class HintDelivery {
             FailureDetector failureDetector,
             Scheduler scheduler,
             Clock clock,
+            HintOptions options,
             BooleanSupplier paused) {
         this.queue = queue;
         this.replica = replica;
@@ -78,6 +93,7 @@ final class HintDelivery {
         this.failureDetector = failureDetector;
         this.scheduler = scheduler;
         this.clock = clock;
+        this.searchPeriodMillis = options.maxAgeMillis() / SEARCHES_PER_MAX_AGE;
         this.paused = paused;
     }
 
@@ -95,6 +111,24 @@ final class HintDelivery {
         resume();
     }
 
+    /** Delivers a new hint at once if that is possible. Otherwise, it causes no work. */
+    void onStored() {
+        if (isDeliverable()) {
+            proceed();
+        }
+    }
+
+    /** Searches all hints, because some may have become due by a command. */
+    void searchNow() {
+        nextLeaf = 0;
+        nextSearchMillis = Long.MIN_VALUE;
+        proceed();
+    }
+
+    private boolean isDeliverable() {
+        return !paused.getAsBoolean() && failureDetector.liveness(queue.target) == Liveness.UP;
+    }
+
     private void resume() {
         endPause();
         proceed();
@@ -110,22 +144,27 @@ final class HintDelivery {
     /**
      * Handles the next hints: each is delivered, taken into this node's own store, or dropped.
      * Hints for which this is not possible now are skipped. Does nothing while earlier hints are
-     * under way, or during a pause.
+     * under way, during a pause, or between two searches for a target that is down.
      */
     void proceed() {
-        if (closed || outstanding > 0 || pause != null) {
+        boolean up = isDeliverable();
+        boolean waiting = !up && !queue.targetHasLeft();
+        boolean resting = waiting && clock.monotonicMillis() < nextSearchMillis;
+        if (closed || outstanding > 0 || pause != null || resting) {
             return;
         }
-        boolean up =
-                !paused.getAsBoolean() && failureDetector.liveness(queue.target) == Liveness.UP;
         IndexEntryPage page = queue.page(up, nextLeaf, rateLimiter.size());
-        boolean more = page.nextLeaf() != IndexEntryPage.END;
-        nextLeaf = more ? page.nextLeaf() : 0;
         List<Key> due =
                 page.entries().stream()
                         .filter(hint -> isDue(hint, up))
                         .map(IndexEntry::key)
                         .toList();
+        boolean more = page.nextLeaf() != IndexEntryPage.END;
+        searchFoundAny = !due.isEmpty() || (searchFoundAny && nextLeaf > 0);
+        nextLeaf = more ? page.nextLeaf() : 0;
+        if (waiting && !more && !searchFoundAny) {
+            nextSearchMillis = clock.monotonicMillis() + searchPeriodMillis;
+        }
         if (!due.isEmpty()) {
             outstanding = 1;
             queue.cells.read(due, read -> send(read, due.size()));

@@ -125,12 +125,13 @@ public final class HintManager {
                             failureDetector,
                             environment.scheduler(),
                             clock,
+                            options,
                             () -> paused);
         }
 
         @Override
         public void onStored() {
-            delivery.proceed();
+            delivery.onStored();
         }
 
         @Override
@@ -410,7 +411,7 @@ public final class HintManager {
         Target target = targets.get(id);
         if (target != null) {
             target.queue.dropAll();
-            target.delivery.proceed();
+            target.delivery.searchNow();
         }
     }
 

@@ -41,9 +41,10 @@ public final class CellLogFactory {
         this.reserve = reserve;
     }
 
-    /** Opens and replays the log of a directory, which is created if it does not exist. */
+    /** Opens and replays the hints in a directory, which is created if it does not exist. */
     public IndexedCellLog open(LogOptions options, CellRecord.Format format) throws IOException {
-        IndexedCellLog cells = open(options, format, new KeyIndex(), LogOpenRequest.ALL);
+        KeyIndex index = new KeyIndex(new WritesPerSecond());
+        IndexedCellLog cells = open(options, format, index, LogOpenRequest.ALL);
         cells.log().acknowledgeDamage();
         return cells;
     }

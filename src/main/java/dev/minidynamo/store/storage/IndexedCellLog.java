@@ -173,7 +173,9 @@ public final class IndexedCellLog {
      * parameters, see {@link WalStore#tombstones}.
      */
     public IndexEntryPage page(long beforeMillis, int fromLeaf, int limit) {
-        return index.page(slot -> slot.wallMillis() < beforeMillis, fromLeaf, limit);
+        return beforeMillis <= oldestMillis()
+                ? IndexEntryPage.NONE
+                : index.page(slot -> slot.wallMillis() < beforeMillis, fromLeaf, limit);
     }
 
     /** Reads cells on a worker; see {@link CellReader#read(List, Consumer)}. */
@@ -195,17 +197,17 @@ public final class IndexedCellLog {
         return index.entries;
     }
 
-    /** Returns the wall time of the oldest version in the index; 0 if the index is empty. */
+    /**
+     * Returns the wall time of the oldest hint, rounded down to a second; {@link Long#MAX_VALUE} if
+     * there is none. For the log of a store, this is 0.
+     */
     public long oldestMillis() {
-        long oldest = Long.MAX_VALUE;
-        for (int leaf = index.nextLeaf(0);
-                leaf < KeyIndex.LEAVES;
-                leaf = index.nextLeaf(leaf + 1)) {
-            for (Slot slot : index.slots(leaf)) {
-                oldest = Math.min(oldest, slot.wallMillis());
-            }
-        }
-        return index.entries == 0 ? 0 : oldest;
+        return index.oldestMillis();
+    }
+
+    /** Returns the number of entries that searches of the index have gone through so far. */
+    public long entriesVisited() {
+        return index.entriesVisited;
     }
 
     /** Returns the size of the live records and of those that are still being written, in bytes. */

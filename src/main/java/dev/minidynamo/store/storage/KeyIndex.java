@@ -44,6 +44,10 @@ final class KeyIndex {
     private final List<IndexChangeListener> listeners = new ArrayList<>();
     private final Map<Long, Long> liveBytesBySegment = new HashMap<>();
     private final ExpiriesPerSecond expiries = new ExpiriesPerSecond();
+
+    /** Only an index of hints has these counts. A store keeps its entries for years. */
+    private final @Nullable WritesPerSecond writeTimes;
+
     private long entryBytes;
     long entries;
     long tombstones;
@@ -53,6 +57,9 @@ final class KeyIndex {
 
     /** The highest timestamp that any entry has ever had. */
     long maxTimestamp;
+
+    /** The number of entries that searches have gone through; a measure of work for tests. */
+    long entriesVisited;
 
     /**
      * The place of an entry's record. Unlike a {@link Slot}, it stays valid when the index changes.
@@ -65,6 +72,11 @@ final class KeyIndex {
     }
 
     KeyIndex() {
+        this(null);
+    }
+
+    KeyIndex(@Nullable WritesPerSecond writeTimes) {
+        this.writeTimes = writeTimes;
         Arrays.fill(buckets, EMPTY);
     }
 
@@ -88,7 +100,13 @@ final class KeyIndex {
      */
     long bytes() {
         long buckets = BUCKET_BYTES * Math.min(entries, LEAVES);
-        return entryBytes + entryBytes / 8 + buckets + expiries.bytes();
+        long counts = expiries.bytes() + (writeTimes == null ? 0 : writeTimes.bytes());
+        return entryBytes + entryBytes / 8 + buckets + counts;
+    }
+
+    /** See {@link WritesPerSecond#oldestMillis}; 0 if this index does not count its writes. */
+    long oldestMillis() {
+        return writeTimes == null ? 0 : writeTimes.oldestMillis();
     }
 
     /** Adds a listener. It is called now for every existing entry, and later for every change. */
@@ -107,6 +125,7 @@ final class KeyIndex {
 
     /** Returns the entries of a leaf in unsigned order of their tokens. */
     List<Slot> slots(int leaf) {
+        entriesVisited += buckets[leaf].count;
         return buckets[leaf].slots();
     }
 
@@ -256,6 +275,9 @@ final class KeyIndex {
             tombstones += sign;
         } else if (slot.expires()) {
             expiries.count(slot.deadSinceMillis(), sign);
+        }
+        if (writeTimes != null) {
+            writeTimes.count(slot.wallMillis(), sign);
         }
         maxTimestamp = Math.max(maxTimestamp, slot.timestamp());
         liveBytes += (long) sign * slot.frameBytes();

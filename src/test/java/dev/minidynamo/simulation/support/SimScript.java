@@ -117,6 +117,21 @@ public final class SimScript {
         run(6_000);
     }
 
+    /** Starts three members that a factory builds; a fourth node can join. Nothing is checked. */
+    public static SimScript withSpare(SimNodeFactory factory) {
+        SimClusterSpec spec =
+                shape(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript script =
+                new SimScript(new SimCluster(new SimulationPlan(1, spec, List.of()), factory));
+        script.cluster.nodes.forEach(SimNode::boot);
+        script.run(6_000);
+        return script;
+    }
+
+    private SimScript(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
     private SimScript(SimClusterSpec spec, List<PlanStep> faults) {
         cluster = new SimCluster(new SimulationPlan(1, spec, faults), rings);
         cluster.setListener(new InvariantMonitor(cluster));

@@ -10,6 +10,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.storage.IndexedCellLog;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +104,22 @@ class HintDeliveryTest {
         assertThat(fixture.drained(15_000)).isTrue();
         assertThat(fixture.target(N2).held).containsOnlyKeys(Key.utf8("k"));
         assertThat(fixture.status(N2).expired()).isZero();
+    }
+
+    @Test
+    void hintsThatAreOldButMustWaitAreSearchedSeldom() {
+        HintFixture fixture = HintFixture.started();
+        fixture.isReplica = false;
+        fixture.storeMany(N2, 0, 10);
+        fixture.wallOffsetMillis = fixture.options.maxAgeMillis() + 1_000;
+        fixture.storeMany(N2, 10, 1_000);
+        IndexedCellLog log = fixture.hints().logs().get(N2);
+        long before = log.entriesVisited();
+        fixture.loop.runFor(100_000);
+        assertThat(log.entriesVisited() - before).isBetween(1_000L, 4_000L);
+
+        fixture.hints().dropAll(N2);
+        assertThat(fixture.drained(2_000)).isTrue();
     }
 
     @Test
