@@ -60,6 +60,7 @@ public final class MemoryReplica implements RequestHandler {
             }
             case Request.Ping _ -> new Reply.Pong(0, true, -1, RecordCountWatermark.NONE);
             case Request.Scan scan -> page(scan);
+            case Request.ShareRing(var members) -> new Reply.SharedRing(members, 0, 0, 0);
             default -> new Reply.Refused(Reply.Reason.UNSUPPORTED, "not in this test");
         };
     }

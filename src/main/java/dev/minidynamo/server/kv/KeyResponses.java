@@ -76,11 +76,9 @@ final class KeyResponses {
         return switch (outcome) {
             case ListOutcome.Page page ->
                     new BufferedResponse(200).json(ListKeysRequest.json(page));
-            case ListOutcome.Unavailable(int answered, int needed) ->
+            case ListOutcome.Unavailable(String why, int answered, int needed) ->
                     ProblemException.retryLater(
-                                    ("only %d of %d required replicas of a partition listed its"
-                                                    + " keys")
-                                            .formatted(answered, needed))
+                                    "%s (%d answered, R=%d)".formatted(why, answered, needed))
                             .withQuorum(needed, answered)
                             .withOutcome(RequestOutcome.REJECTED, List.of())
                             .toResponse();

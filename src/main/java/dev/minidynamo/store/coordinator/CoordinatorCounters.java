@@ -28,6 +28,8 @@ final class CoordinatorCounters {
         private long diskFull;
         private long answered;
         private long unavailable;
+        private long listed;
+        private long listsUnavailable;
 
         ModeStatus status(QuorumMode mode) {
             return new ModeStatus(
@@ -38,6 +40,8 @@ final class CoordinatorCounters {
                     diskFull,
                     answered,
                     unavailable,
+                    listed,
+                    listsUnavailable,
                     reads.now(),
                     writes.now());
         }
@@ -71,6 +75,15 @@ final class CoordinatorCounters {
             counts.unavailable++;
         } else {
             counts.answered++;
+        }
+    }
+
+    void countList(QuorumMode mode, ListOutcome outcome) {
+        OfMode counts = modes.get(mode.ordinal());
+        if (outcome instanceof ListOutcome.Page) {
+            counts.listed++;
+        } else {
+            counts.listsUnavailable++;
         }
     }
 

@@ -39,6 +39,8 @@ public record CoordinatorStatus(
             long diskFull,
             long answered,
             long unavailable,
+            long listed,
+            long listsUnavailable,
             LatencyHistogram readLatency,
             LatencyHistogram writeLatency) {}
 }

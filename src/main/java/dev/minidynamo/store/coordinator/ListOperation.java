@@ -1,10 +1,12 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.ListRound.Candidate;
+import dev.minidynamo.store.coordinator.ListRound.Candidates;
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
@@ -16,185 +18,340 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Lists one page of keys. Every node that is up returns the next keys for which it holds a value.
- * For each partition, at least R owners must answer.
+ * Lists one page of keys (P15), in two steps:
  *
- * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
- * at the smallest key at which a node stopped. Example: n1 returns the keys from a to f and has
- * more, and n2 returns the keys from a to k. The page ends at f.
+ * <ol>
+ *   <li>Every node that is up says whether it has all its data, and then returns its next keys.
+ *       {@link ListRound} decides when enough of them have answered.
+ *   <li>An ordinary {@link Get} decides about each key on which the owners do not agree, because
+ *       one of them may have missed a write or a delete. It also reads every cart, every key of a
+ *       strict list, and every key whose value the client wants.
+ * </ol>
  *
- * <p>If one owner returns a key and another owner does not, the coordinator asks the other owner
- * about this key. That owner may hold a delete that the first one has missed. This is not done for
- * keys that keep siblings.
+ * <p>Each message and each read has the client's timeout. If the reads take longer than that
+ * together, or return too many bytes, the page ends early.
  */
 final class ListOperation {
 
+    /** The approximate memory of an entry of a page, without its key. */
+    private static final int ENTRY_BYTES = 100;
+
+    private final boolean withValues;
     private final OperationOptions options;
+    private final QuorumCoordinator coordinator;
     private final Ring ring;
     private final Transport transport;
     private final FailureDetector failureDetector;
     private final VersionSource versionSource;
     private final Clock clock;
+    private final OperationWindow window;
+    private final BytesInFlight.Share memory;
     private final Consumer<ListOutcome> done;
+    private final long startedMillis;
 
-    private final long deadlineNanos;
     private Request.Scan request;
 
-    private final Map<NodeId, Set<Key>> listedBy = new TreeMap<>();
+    /** The round whose replies are awaited; null during the reads, and after the answer. */
+    private @Nullable ListRound round;
+
+    private long ringFingerprint;
 
     ListOperation(
             Request.Scan request,
+            boolean withValues,
             OperationOptions options,
+            QuorumCoordinator coordinator,
             Ring ring,
             Transport transport,
             FailureDetector failureDetector,
             VersionSource versionSource,
             Clock clock,
+            OperationWindow window,
+            BytesInFlight.Share memory,
             Consumer<ListOutcome> done) {
+        this.request = request;
+        this.withValues = withValues;
         this.options = options;
+        this.coordinator = coordinator;
         this.ring = ring;
         this.transport = transport;
         this.failureDetector = failureDetector;
         this.versionSource = versionSource;
         this.clock = clock;
+        this.window = window;
+        this.memory = memory;
         this.done = done;
-        this.request = request;
-        this.deadlineNanos =
-                clock.monotonicNanos() + options.timeoutMillis() * Clock.NANOS_PER_MILLI;
+        this.startedMillis = clock.monotonicMillis();
     }
+
+    // ---- 1. ask the nodes for their keys
 
     void start() {
+        memory.release();
+        if (memory.isNodeFull()) {
+            fail(BytesInFlight.OVERLOADED, 0);
+            return;
+        }
         List<NodeId> up = ring.nodes().stream().filter(failureDetector::isUp).toList();
-        listedBy.clear();
-        askAll(up, request, this::onPages);
+        ListRound asking = new ListRound(ring, options, up);
+        round = asking;
+        ringFingerprint = ring.fingerprint();
+        Request progress = new Request.ShareRing(ring.members());
+        up.forEach(node -> send(asking, node, progress, reply -> scan(asking, node, reply)));
+        continueIfDecided();
     }
 
-    private void askAll(
-            List<NodeId> nodes, Request question, Consumer<Map<NodeId, Reply>> onReplies) {
-        transport.sendAll(
-                nodes, _ -> question, Transport.Priority.CLIENT, remainingMillis(), onReplies);
-    }
-
-    private long remainingMillis() {
-        return (deadlineNanos - clock.monotonicNanos()) / Clock.NANOS_PER_MILLI;
-    }
-
-    private void onPages(Map<NodeId, Reply> replies) {
-        List<Reply.Page> pages = new ArrayList<>();
-        replies.forEach((node, reply) -> {
-            if (reply instanceof Reply.Page page) {
-                pages.add(page);
-                listedBy.put(
-                        node,
-                        page.entries().stream().map(PageEntry::key).collect(Collectors.toSet()));
-            }
-        });
-        int answered = (int) fewestOwners();
-        if (answered < options.quorum()) {
-            done.accept(new ListOutcome.Unavailable(answered, options.quorum()));
-        } else {
-            confirm(merge(pages));
+    /** Asks a node for its keys, once it has said how many partitions it still has to copy. */
+    private void scan(ListRound asking, NodeId node, Reply progress) {
+        // The first release does not know the question, and moves no data while it runs.
+        boolean firstRelease =
+                progress instanceof Reply.Failed failed
+                        && failed.failure() == Reply.Failure.UNKNOWN_REQUEST;
+        if (!firstRelease && !(progress instanceof Reply.SharedRing)) {
+            asking.onFailure(node);
+            return;
         }
-    }
-
-    /** Returns the number of owners that answered, for the partition with the fewest answers. */
-    private long fewestOwners() {
-        return ring.preferenceLists().stream()
-                .mapToLong(list -> list.owners().stream().filter(listedBy::containsKey).count())
-                .min()
-                .orElse(0);
-    }
-
-    private ListOutcome.Page merge(List<Reply.Page> pages) {
-        TreeMap<Key, PageEntry> newest = new TreeMap<>();
-        Key end = null;
-        for (Reply.Page page : pages) {
-            page.entries().forEach(entry -> newest.merge(entry.key(), entry, this::newer));
-            if (page.more()) {
-                Key last = page.entries().getLast().key();
-                end = end == null || last.compareTo(end) < 0 ? last : end;
-            }
-        }
-        SortedMap<Key, PageEntry> complete = end == null ? newest : newest.headMap(end, true);
-        List<PageEntry> alive =
-                complete.values().stream().filter(this::isAlive).limit(request.limit()).toList();
-        boolean isCut =
-                alive.size() == request.limit()
-                        && !alive.getLast().key().equals(complete.lastKey());
-        return new ListOutcome.Page(alive, isCut ? alive.getLast().key() : end);
-    }
-
-    private boolean isAlive(PageEntry entry) {
-        return entry.deadSinceMillis() > versionSource.nowMillis();
-    }
-
-    /**
-     * Returns the entry that decides whether a key is listed. For a key that keeps siblings, this
-     * is the entry that expires later: the replica with the higher version may lack a value that
-     * the other replica holds.
-     */
-    private PageEntry newer(PageEntry a, PageEntry b) {
-        if (a.deadSinceMillis() != b.deadSinceMillis() && ring.keepsSiblings(a.key())) {
-            return a.deadSinceMillis() > b.deadSinceMillis() ? a : b;
-        }
-        return b.version().isNewerThan(a.version()) ? b : a;
-    }
-
-    /**
-     * For each key, asks the owners that did not return it whether they hold a delete. Removes
-     * deleted keys from the page.
-     */
-    private void confirm(ListOutcome.Page page) {
-        List<PageEntry> alive = new ArrayList<>(page.entries());
-        Scheduler.forEach(
-                page.entries(),
-                (entry, end) -> confirm(entry, alive, end),
-                () -> answer(alive, page.next()));
-    }
-
-    private void confirm(PageEntry entry, List<PageEntry> alive, Runnable end) {
-        Consumer<Map<NodeId, Reply>> onReplies =
-                replies -> {
-                    if (replies.values().stream().anyMatch(reply -> hides(reply, entry))) {
-                        alive.remove(entry);
+        boolean hasAllData =
+                (firstRelease || isDoneCopying((Reply.SharedRing) progress))
+                        && (options.mode() != QuorumMode.STRICT || failureDetector.mayAnswer(node));
+        send(
+                asking,
+                node,
+                request,
+                reply -> {
+                    if (reply instanceof Reply.Page page) {
+                        page.entries().forEach(this::hold);
+                        asking.onPage(node, page, hasAllData);
+                    } else {
+                        asking.onFailure(node);
                     }
-                    end.run();
-                };
-        Request inspect = new Request.Inspect(entry.key());
-        askAll(ownersThatOmitted(entry.key()), inspect, onReplies);
+                });
     }
 
-    private List<NodeId> ownersThatOmitted(Key key) {
-        if (ring.keepsSiblings(key)) {
-            return List.of();
-        }
-        return ring.preferenceList(key).owners().stream()
-                .filter(owner -> listedBy.containsKey(owner) && !listedBy.get(owner).contains(key))
-                .toList();
+    private boolean isDoneCopying(Reply.SharedRing progress) {
+        return progress.pending() == 0 && Ring.fingerprintOf(progress.members()) == ringFingerprint;
     }
 
-    private boolean hides(Reply reply, PageEntry entry) {
-        return reply instanceof Reply.Inspected inspected
-                && inspected.own() != null
-                && !isAlive(inspected.own())
-                && !newer(entry, inspected.own()).equals(entry);
+    private void hold(PageEntry entry) {
+        memory.add(ENTRY_BYTES + entry.key().bytes().length);
     }
 
-    /** Answers the client, or skips an empty page if more keys follow and there is time. */
-    private void answer(List<PageEntry> alive, @Nullable Key next) {
-        if (alive.isEmpty() && next != null && remainingMillis() > 0) {
-            request = new Request.Scan(request.prefix(), next, request.limit());
+    /** Sends a request of a round. The reply is dropped if the round is over by then. */
+    private void send(ListRound asking, NodeId to, Request question, Consumer<Reply> onReply) {
+        transport.send(
+                to,
+                question,
+                Transport.Priority.CLIENT,
+                options.timeoutMillis(),
+                reply -> {
+                    if (asking.equals(round) && ringFingerprint != ring.fingerprint()) {
+                        restartOnNewRing();
+                    } else if (asking.equals(round)) {
+                        onReply.accept(reply);
+                        continueIfDecided();
+                    }
+                });
+    }
+
+    private void restartOnNewRing() {
+        if (hasTimeSince(startedMillis)) {
             start();
         } else {
-            done.accept(new ListOutcome.Page(alive, next));
+            fail("the ring has changed during the list", 0);
         }
+    }
+
+    private void continueIfDecided() {
+        ListRound asking = Objects.requireNonNull(round);
+        switch (asking.state()) {
+            case PENDING -> {}
+            case IMPOSSIBLE ->
+                    fail(
+                            "too few replicas of a partition have all their data and list it",
+                            asking.answered());
+            case REACHED -> {
+                round = null;
+                new Reads(asking.merge(request.limit())).start();
+            }
+        }
+    }
+
+    private boolean hasTimeSince(long millis) {
+        return clock.monotonicMillis() - millis < options.timeoutMillis();
+    }
+
+    // ---- 2. read the keys that the pages do not decide
+
+    /** What is known of a candidate in the end; {@code entry} is null if it has no value. */
+    private record Decided(@Nullable PageEntry entry, List<Cell.Live> values) {}
+
+    /** The reads for the candidates of one page. */
+    private final class Reads {
+
+        private final List<Candidate> candidates;
+        private final @Nullable Key next;
+        private final @Nullable Decided[] decided;
+        private final long startedMillis = clock.monotonicMillis();
+        private final OperationOptions readOptions =
+                new OperationOptions(
+                        options.quorum(),
+                        options.mode(),
+                        options.timeoutMillis(),
+                        /* context= */ null,
+                        /* repairs= */ withValues && options.repairs());
+
+        private ListOutcome.@Nullable Unavailable failure;
+        private long valueBytes;
+        private int open = 1;
+
+        Reads(Candidates page) {
+            candidates = page.keys();
+            next = page.next();
+            decided = new Decided[candidates.size()];
+        }
+
+        void start() {
+            memory.release();
+            Consumer<OperationWindow.Operation> reads = window.newRequest();
+            long expectedBytes = 0;
+            for (int i = 0; i < candidates.size(); i++) {
+                PageEntry entry = candidates.get(i).entry();
+                expectedBytes += withValues ? entry.valueBytes() : 0;
+                if (i > 0 && expectedBytes > window.maxBytes()) {
+                    break;
+                }
+                hold(entry);
+                if (needsRead(candidates.get(i))) {
+                    open++;
+                    reads.accept(new Read(i));
+                } else {
+                    decided[i] = new Decided(entry, List.of());
+                }
+            }
+            endOne();
+        }
+
+        /** Equal entries of a cart do not show that the owners have the same values. */
+        private boolean needsRead(Candidate candidate) {
+            return withValues
+                    || options.mode() == QuorumMode.STRICT
+                    || !candidate.agreed()
+                    || candidate.entry().deadSinceMillis() <= versionSource.nowMillis()
+                    || ring.keepsSiblings(candidate.entry().key());
+        }
+
+        /** The read of one candidate. The first one is never left out, so each page advances. */
+        private final class Read implements OperationWindow.Operation {
+
+            private final int index;
+
+            Read(int index) {
+                this.index = index;
+            }
+
+            @Override
+            public long bytes() {
+                return candidates.get(index).entry().valueBytes();
+            }
+
+            @Override
+            public void start(Runnable end) {
+                if (failure != null || (index > 0 && !hasTimeSince(startedMillis))) {
+                    end.run();
+                    endOne();
+                    return;
+                }
+                Key key = candidates.get(index).entry().key();
+                coordinator.get(
+                        key,
+                        readOptions,
+                        outcome -> {
+                            end.run();
+                            record(key, outcome);
+                            endOne();
+                        });
+            }
+
+            private void record(Key key, ReadOutcome outcome) {
+                if (outcome instanceof ReadOutcome.Unavailable(var why, int got, int needed, _)) {
+                    String reason = "the key " + key + " cannot be read: " + why;
+                    failure = new ListOutcome.Unavailable(reason, got, needed);
+                } else if (!withValues) {
+                    decided[index] = new Decided(entryOf(key, outcome), List.of());
+                } else if (index == 0 || valueBytes <= window.maxBytes()) {
+                    // Values may have grown since the nodes listed their sizes.
+                    valueBytes += outcome.valueBytes();
+                    memory.add(outcome.valueBytes());
+                    decided[index] = new Decided(entryOf(key, outcome), outcome.values());
+                }
+            }
+        }
+
+        private void endOne() {
+            if (--open == 0) {
+                answerOrContinue(failure == null ? page() : failure);
+            }
+        }
+
+        /** Returns the keys up to the first one that was not decided. */
+        private ListOutcome.Page page() {
+            List<PageEntry> entries = new ArrayList<>();
+            List<List<Cell.Live>> values = new ArrayList<>();
+            for (int i = 0; i < decided.length; i++) {
+                Decided key = decided[i];
+                if (key == null) {
+                    return new ListOutcome.Page(
+                            entries, values, candidates.get(i - 1).entry().key());
+                }
+                if (key.entry() != null) {
+                    entries.add(key.entry());
+                    if (withValues) {
+                        values.add(key.values());
+                    }
+                }
+            }
+            return new ListOutcome.Page(entries, values, next);
+        }
+    }
+
+    private static @Nullable PageEntry entryOf(Key key, ReadOutcome outcome) {
+        Cell cell =
+                switch (outcome) {
+                    case ReadOutcome.Value value -> value.cell();
+                    case ReadOutcome.Several several -> several.held();
+                    case ReadOutcome.NotFound _, ReadOutcome.Unavailable _ -> null;
+                };
+        return cell == null
+                ? null
+                : new PageEntry(key, cell.version(), cell.valueBytes(), cell.deadSinceMillis());
+    }
+
+    // ---- 3. answer the client
+
+    /** Skips an empty page if more keys follow and there is time. */
+    private void answerOrContinue(ListOutcome outcome) {
+        if (outcome instanceof ListOutcome.Page page
+                && page.entries().isEmpty()
+                && page.next() != null
+                && hasTimeSince(startedMillis)) {
+            request = new Request.Scan(request.prefix(), page.next(), request.limit());
+            start();
+        } else {
+            answer(outcome);
+        }
+    }
+
+    private void fail(String why, int answered) {
+        answer(new ListOutcome.Unavailable(why, answered, options.quorum()));
+    }
+
+    private void answer(ListOutcome outcome) {
+        round = null;
+        memory.release();
+        done.accept(outcome);
     }
 }

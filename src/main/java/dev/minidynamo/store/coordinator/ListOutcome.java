@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 
@@ -13,9 +14,12 @@ public sealed interface ListOutcome {
     /**
      * The keys that have a value, in key order. The next page begins after {@code next}, which is
      * null if no keys follow.
+     *
+     * @param values the values of each of the entries; empty if the client has not asked for them
      */
-    record Page(List<PageEntry> entries, @Nullable Key next) implements ListOutcome {}
+    record Page(List<PageEntry> entries, List<List<Cell.Live>> values, @Nullable Key next)
+            implements ListOutcome {}
 
-    /** For at least one partition, fewer than R owners answered. */
-    record Unavailable(int answered, int needed) implements ListOutcome {}
+    /** Too few nodes answered for at least one partition or key. */
+    record Unavailable(String why, int answered, int needed) implements ListOutcome {}
 }

@@ -34,6 +34,12 @@ public class QuorumCoordinator {
     /** How often the percentiles of the status begin anew, so that they show the present. */
     private static final long LATENCY_WINDOW_MILLIS = 5_000;
 
+    /**
+     * Requests for many keys may have this part of the memory for unfinished requests in running
+     * operations, and each of them as much again in its answer.
+     */
+    private static final int WINDOW_MEMORY_DIVISOR = 16;
+
     private final NodeId self;
     private final Ring ring;
     private final Transport transport;
@@ -48,6 +54,7 @@ public class QuorumCoordinator {
     private final BytesInFlight bytesInFlight;
     private final DotChainCache chains;
     private final ReadRepairer repairer;
+    private final OperationWindow window;
 
     private Scheduler.Timer latencyTimer = () -> {};
     private boolean stopped;
@@ -74,6 +81,8 @@ public class QuorumCoordinator {
         this.bytesInFlight = new BytesInFlight(limits.maxInFlightBytes());
         this.chains = new DotChainCache(random, limits.siblingLimits());
         this.repairer = new ReadRepairer(transport, clock, counters, limits.youngMillis());
+        this.window =
+                new OperationWindow(scheduler, limits.maxInFlightBytes() / WINDOW_MEMORY_DIVISOR);
     }
 
     /** Creates a new coordinator with the same dependencies as another one; for subclasses. */
@@ -197,9 +206,39 @@ public class QuorumCoordinator {
                 limits.fallbackAfterMillis());
     }
 
+    /** Carries out many puts, gets and deletes; see {@link BatchOperation}. */
+    public void batch(List<BatchLine> lines, BatchListener listener) {
+        new BatchOperation(lines, this, window, clock, listener).start();
+    }
+
+    /** Lists one page of keys; see {@link ListOperation}. */
     public void list(Request.Scan page, OperationOptions options, Consumer<ListOutcome> done) {
+        list(page, /* withValues= */ false, options, done);
+    }
+
+    public void list(
+            Request.Scan page,
+            boolean withValues,
+            OperationOptions options,
+            Consumer<ListOutcome> done) {
+        Consumer<ListOutcome> answer =
+                outcome -> {
+                    counters.countList(options.mode(), outcome);
+                    done.accept(outcome);
+                };
         new ListOperation(
-                        page, options, ring, transport, failureDetector, versionSource, clock, done)
+                        page,
+                        withValues,
+                        options,
+                        this,
+                        ring,
+                        transport,
+                        failureDetector,
+                        versionSource,
+                        clock,
+                        window,
+                        bytesInFlight.newShare(),
+                        answer)
                 .start();
     }
 

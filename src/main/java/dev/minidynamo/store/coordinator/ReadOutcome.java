@@ -36,6 +36,24 @@ public sealed interface ReadOutcome {
         return rounds().asked().replicas();
     }
 
+    /** Returns the values that the client gets. */
+    default List<Cell.Live> values() {
+        return switch (this) {
+            case Value value -> List.of(value.cell());
+            case Several several -> several.alive();
+            case NotFound _, Unavailable _ -> List.of();
+        };
+    }
+
+    /** Returns the size of the values that the client gets. */
+    default long valueBytes() {
+        long bytes = 0;
+        for (Cell.Live value : values()) {
+            bytes += value.valueBytes();
+        }
+        return bytes;
+    }
+
     /** The newest value among the answers of R replicas. */
     record Value(Cell.Live cell, ReplicaAnswersReport rounds) implements ReadOutcome {}
 

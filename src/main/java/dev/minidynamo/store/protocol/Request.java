@@ -95,7 +95,8 @@ public sealed interface Request {
     record ReapTombstones(List<KeyVersion> tombstones) implements Request {}
 
     /**
-     * Requests a page of the receiver's keys, in key order. The reply is {@link Reply.Page}.
+     * Requests a page of the keys for which the receiver has a value, as a copy or as a hint, in
+     * key order. The reply is {@link Reply.Page}.
      *
      * @param after the last key of the previous page, or null
      */

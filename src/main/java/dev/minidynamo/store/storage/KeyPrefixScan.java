@@ -8,65 +8,85 @@ import dev.minidynamo.store.storage.IndexBucket.Slot;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Finds one page of the keys that begin with a prefix and have a value. Works in steps that do not
- * block the event loop.
+ * Finds one page of the keys that begin with a prefix, and for which at least one of some logs has
+ * a value. The entry of a key is the newest one in these logs, even if that is a delete. Works in
+ * steps that do not block the event loop.
+ *
+ * <p>The index is not in key order, so each page goes through all entries. The scan collects twice
+ * the keys of a page, sorts them, and keeps the first half. From then on, one comparison with the
+ * first key that was left out excludes most entries.
  */
 final class KeyPrefixScan {
 
-    /** Few, because each key of these leaves is compared with the prefix. */
-    private static final int LEAVES_PER_STEP = 256;
+    /** About a millisecond of the event loop. */
+    private static final int ENTRIES_PER_STEP = 32_768;
 
     /** Bounds the reply. A page of 1,000 keys always fits; one of more keys can end earlier. */
     static final int MAX_KEY_BYTES = 1 << 20;
 
     private final Scheduler scheduler;
-    private final KeyIndex index;
+    private final List<KeyIndex> indexes;
     private final Request.Scan request;
     private final long nowMillis;
-    private final TreeMap<Key, Reply.PageEntry> smallest = new TreeMap<>();
+    private List<Reply.PageEntry> collected = new ArrayList<>();
     private int keyBytes;
 
     /** The smallest key for which the page had no room; null while all keys fit. */
     private @Nullable Key firstLeftOut;
 
-    KeyPrefixScan(Scheduler scheduler, KeyIndex index, Request.Scan request, long nowMillis) {
+    KeyPrefixScan(
+            Scheduler scheduler, List<KeyIndex> indexes, Request.Scan request, long nowMillis) {
         this.scheduler = scheduler;
-        this.index = index;
+        this.indexes = indexes;
         this.request = request;
         this.nowMillis = nowMillis;
     }
 
-    /** Scans all leaves from {@code from} on. The first call begins at leaf 0. */
+    /**
+     * Scans all leaves from {@code from} on. The first call begins at leaf 0. A leaf is scanned in
+     * all logs at once, so that a cell which moves from one log to another is not missed.
+     */
     void run(int from, Consumer<Reply.Page> done) {
-        int to = from + LEAVES_PER_STEP;
-        for (int leaf = index.nextLeaf(from); leaf < to; leaf = index.nextLeaf(leaf + 1)) {
-            index.slots(leaf).forEach(this::add);
+        int leaf = nextLeaf(from);
+        for (int seen = 0; leaf < KeyIndex.LEAVES && seen < ENTRIES_PER_STEP; ) {
+            for (int i = 0; i < indexes.size(); i++) {
+                seen += scan(indexes.get(i).bucket(leaf));
+            }
+            leaf = nextLeaf(leaf + 1);
         }
-        if (to == KeyIndex.LEAVES) {
-            done.accept(new Reply.Page(List.copyOf(smallest.values()), firstLeftOut != null));
+        int next = leaf;
+        if (next == KeyIndex.LEAVES) {
+            cutToPage();
+            done.accept(new Reply.Page(collected, firstLeftOut != null));
         } else {
-            scheduler.execute(() -> run(to, done));
+            scheduler.execute(() -> run(next, done));
         }
     }
 
-    private void add(Slot slot) {
-        if (!isInPage(slot) || slot.deadSinceMillis() <= nowMillis) {
-            return;
+    private int nextLeaf(int from) {
+        int next = KeyIndex.LEAVES;
+        for (int i = 0; i < indexes.size(); i++) {
+            next = Math.min(next, indexes.get(i).nextLeaf(from));
         }
-        // 0, because a delete takes effect at once, even if its timestamp is in the future.
-        long deadSinceMillis = slot.tombstone() ? 0 : slot.deadSinceMillis();
-        Reply.PageEntry entry = index.entry(slot).entry(deadSinceMillis);
-        smallest.put(entry.key(), entry);
-        keyBytes += entry.key().bytes().length;
-        while (smallest.size() > Math.max(0, request.limit()) || keyBytes > MAX_KEY_BYTES) {
-            firstLeftOut = smallest.pollLastEntry().getKey();
-            keyBytes -= firstLeftOut.bytes().length;
+        return next;
+    }
+
+    /** Collects the entries of a bucket that may be on the page; returns the bucket's size. */
+    private int scan(IndexBucket bucket) {
+        for (int i = 0; i < bucket.count; i++) {
+            Slot slot = new Slot(bucket, i);
+            if (isInPage(slot) && !slot.tombstone() && slot.deadSinceMillis() > nowMillis) {
+                collect(slot.key());
+            }
         }
+        return bucket.count;
     }
 
     /** Rules out almost every key of a large index, without copying it. */
@@ -74,5 +94,47 @@ final class KeyPrefixScan {
         return (firstLeftOut == null || slot.compareKey(firstLeftOut) < 0)
                 && (request.after() == null || slot.compareKey(request.after()) > 0)
                 && slot.keyStartsWith(request.prefix());
+    }
+
+    private void collect(Key key) {
+        collected.add(newestEntry(key));
+        keyBytes += key.bytes().length;
+        if (collected.size() / 2 > request.limit() || keyBytes > 2 * MAX_KEY_BYTES) {
+            cutToPage();
+        }
+    }
+
+    private Reply.PageEntry newestEntry(Key key) {
+        IndexEntry newest = null;
+        for (KeyIndex index : indexes) {
+            Slot slot = index.find(key);
+            if (slot != null
+                    && (newest == null || index.version(slot).isNewerThan(newest.version()))) {
+                newest = index.entry(slot);
+            }
+        }
+        // 0, because a delete takes effect at once, even if its timestamp is in the future.
+        return Objects.requireNonNull(newest)
+                .entry(newest.tombstone() ? 0 : newest.deadSinceMillis());
+    }
+
+    /** Keeps the smallest keys that fit into a page, each of them once. */
+    private void cutToPage() {
+        collected.sort(Comparator.comparing(Reply.PageEntry::key));
+        List<Reply.PageEntry> page = new ArrayList<>();
+        keyBytes = 0;
+        for (Reply.PageEntry entry : collected) {
+            Key key = entry.key();
+            if (!page.isEmpty() && page.getLast().key().equals(key)) {
+                continue;
+            }
+            if (page.size() >= request.limit() || keyBytes + key.bytes().length > MAX_KEY_BYTES) {
+                firstLeftOut = key;
+                break;
+            }
+            page.add(entry);
+            keyBytes += key.bytes().length;
+        }
+        collected = page;
     }
 }

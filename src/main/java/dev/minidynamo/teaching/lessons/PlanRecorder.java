@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.BatchListener;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
@@ -20,6 +21,7 @@ import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -184,6 +186,16 @@ public final class PlanRecorder implements SimClients.Invoker {
     private void perform(PlanStep step) {
         switch (step) {
             case PlanStep.Request request -> clients.submit(request);
+            case PlanStep.Batch batch -> {
+                recorder.addSentence(
+                        "A client sends a batch to " + SimClusterSpec.id(batch.node()) + ".");
+                new SimBulkClient(cluster).send(batch, () -> new BatchListener() {});
+            }
+            case PlanStep.Listing listing -> {
+                recorder.addSentence(
+                        "A client lists keys through " + SimClusterSpec.id(listing.node()) + ".");
+                new SimBulkClient(cluster).list(listing, (_, _) -> _ -> {});
+            }
             case PlanStep.Fault fault -> {
                 chapter = describe(fault);
                 recorder.addSentence(chapter);

@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** One event of a plan, at a moment of virtual time. */
 public sealed interface PlanStep {
@@ -71,6 +72,24 @@ public sealed interface PlanStep {
             return quorum > 0 ? Math.min(quorum, cluster.n()) : usual;
         }
     }
+
+    /** Requests that one client sends to a node together. */
+    record Batch(long atMillis, int node, List<Request> lines) implements PlanStep {}
+
+    /**
+     * A client lists all keys with a prefix, page by page.
+     *
+     * @param quorum the r of the list; 0 for the default of the cluster
+     */
+    record Listing(
+            long atMillis,
+            int node,
+            String prefix,
+            int limit,
+            boolean strict,
+            int quorum,
+            boolean withValues)
+            implements PlanStep {}
 
     record Fault(long atMillis, FaultKind kind, int node, int other, long millis, long amount)
             implements PlanStep {}

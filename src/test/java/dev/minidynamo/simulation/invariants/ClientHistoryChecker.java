@@ -1,6 +1,8 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.BatchListener;
+import dev.minidynamo.store.coordinator.BatchOperation;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
@@ -18,14 +20,17 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,6 +70,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private final Map<Integer, RecordedOperation> operations = new LinkedHashMap<>();
     private final Map<Key, Version> acknowledged = new TreeMap<>();
     private final Map<Key, Version> returned = new TreeMap<>();
+    private final Map<Key, Version> strictlyStored = new TreeMap<>();
     private final StrictHistoryChecker strict;
     private long moment;
     private int written;
@@ -107,7 +113,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                         cluster.loop.nowNanos() - 2 * MAX_MILLIS * 1_000_000,
                         node.interruptedNanos());
         return operations.values().stream()
-                .filter(o -> o.request.verb() == PlanStep.Verb.GET && o.invokedNanos >= since)
+                .filter(o -> o.request.verb() == PlanStep.Verb.GET)
+                .filter(o -> o.invokedNanos >= since || o.endedNanos >= since || !o.hasEnded())
                 .filter(o -> o.request.node() == node.index)
                 .count();
     }
@@ -117,8 +124,100 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         return higher(acknowledged.get(key), returned.get(key));
     }
 
+    /** The highest version of a key that a strict write has stored; null if none. */
+    Version strictlyStored(Key key) {
+        return strictlyStored.get(key);
+    }
+
+    /** Whether a delete or an expiry may have ended this version of a key, or a newer one. */
+    boolean mayHaveEnded(Key key, Version version) {
+        return operations.values().stream()
+                .filter(write -> write.key.equals(key) && !write.rejected())
+                .filter(write ->
+                        write.request.verb() == PlanStep.Verb.DELETE || mayHaveExpired(write))
+                .anyMatch(write -> !write.acknowledged() || !version.isNewerThan(write.version()));
+    }
+
+    private boolean mayHaveExpired(RecordedOperation put) {
+        long ageMillis = (cluster.loop.nowNanos() - put.invokedNanos) / 1_000_000;
+        return put.request.ttlMillis() > 0
+                && (ageMillis + CLOCK_ERROR_MILLIS >= put.request.ttlMillis()
+                        || PlanQueries.manyClocksAreWrong(cluster.plan));
+    }
+
+    /** Sends a batch. Each of its lines is checked like a single request. */
+    public void invoke(PlanStep.Batch batch) {
+        new SimBulkClient(cluster).send(batch, () -> new BatchOutcomes(batch));
+    }
+
+    private final class BatchOutcomes implements BatchListener {
+
+        private final List<RecordedOperation> lines = new ArrayList<>();
+
+        BatchOutcomes(PlanStep.Batch batch) {
+            for (PlanStep.Request request : batch.lines()) {
+                RecordedOperation line = begin(request);
+                line.maxMillis = BatchOperation.MAX_MILLIS + 2 * MAX_MILLIS;
+                reached(cluster.nodes.get(batch.node()), line);
+                lines.add(line);
+            }
+        }
+
+        @Override
+        public void onWritten(int index, WriteOutcome outcome) {
+            wrote(lines.get(index), outcome);
+            checkOrder(index);
+        }
+
+        @Override
+        public void onRead(int index, ReadOutcome outcome) {
+            read(lines.get(index), outcome);
+            checkOrder(index);
+        }
+
+        @Override
+        public void onSkipped(int index, Skip reason) {
+            lines.get(index).skipped = true;
+            ended(lines.get(index));
+        }
+
+        /** P2: a line runs only after the earlier lines of its key have succeeded. */
+        private void checkOrder(int index) {
+            RecordedOperation line = lines.get(index);
+            for (RecordedOperation earlier : lines.subList(0, index)) {
+                InvariantViolation.check(
+                        !earlier.key.equals(line.key) || precedes(earlier, line),
+                        "P2",
+                        () -> line + " has overtaken " + earlier);
+            }
+        }
+
+        private static boolean precedes(RecordedOperation earlier, RecordedOperation line) {
+            if (earlier.acknowledged()) {
+                return !line.acknowledged() || line.version().isNewerThan(earlier.version());
+            }
+            return earlier.read != null && !(earlier.read instanceof ReadOutcome.Unavailable);
+        }
+
+        @Override
+        public void onEnd() {
+            InvariantViolation.check(
+                    lines.stream().allMatch(RecordedOperation::hasEnded),
+                    "I11",
+                    () -> "a batch has ended before its lines: " + lines);
+        }
+    }
+
     @Override
     public void invoke(PlanStep.Request request) {
+        SimNode target = cluster.nodes.get(request.node());
+        Node node = target.node();
+        RecordedOperation operation = begin(request);
+        cluster.loop.at(
+                cluster.loop.nowNanos(), target.process(), () -> ask(target, node, operation));
+    }
+
+    private RecordedOperation begin(PlanStep.Request request) {
         SimNode target = cluster.nodes.get(request.node());
         Node node = target.node();
         Key key = cluster.keys.get(request.key());
@@ -144,16 +243,19 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             deletes.asked(operation);
         }
         cluster.trace.add(20, request.id(), () -> "client: " + request);
-        cluster.loop.at(
-                cluster.loop.nowNanos(), target.process(), () -> ask(target, node, operation));
+        return operation;
+    }
+
+    private void reached(SimNode target, RecordedOperation operation) {
+        operation.ring = target.ring();
+        operation.cluster = target.node().ring().members().config();
+        operation.quorum = operation.request.quorum(operation.cluster);
+        checkQuorums(target);
     }
 
     private void ask(SimNode target, Node node, RecordedOperation operation) {
         QuorumCoordinator coordinator = node.coordinator();
-        operation.ring = target.ring();
-        operation.cluster = node.ring().members().config();
-        operation.quorum = operation.request.quorum(operation.cluster);
-        checkQuorums(target);
+        reached(target, operation);
         QuorumMode mode = operation.request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
         OperationOptions options = new OperationOptions(operation.quorum, mode, TIMEOUT_MILLIS);
         switch (operation.request.verb()) {
@@ -182,7 +284,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         SimNode node = cluster.nodes.get(operation.request.node());
         long millis = (cluster.loop.nowNanos() - operation.invokedNanos) / 1_000_000;
         InvariantViolation.check(
-                millis <= MAX_MILLIS || node.interruptedNanos() >= operation.invokedNanos,
+                millis <= operation.maxMillis || node.interruptedNanos() >= operation.invokedNanos,
                 "I11",
                 () -> "took " + millis + " ms: " + operation);
         cluster.trace.add(21, operation.request.id(), () -> "client: " + operation);
@@ -203,6 +305,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
             monitor.lostWrites().acknowledged(operation.key, version, operation.quorum);
             if (outcome.rounds().strict()) {
+                strictlyStored.merge(operation.key, version, ClientHistoryChecker::higher);
                 strict.succeeded(operation, outcome.rounds());
             }
         }

@@ -185,6 +185,8 @@ public final class ConvergenceChecker {
     public void checkBounds() {
         upkeep.checkBounds(
                 ResourceBoundsChecker.VALUE_BYTES,
-                node -> n * monitor.history().getsUnderWay(node) * SimulationPlan.LARGE_BYTES);
+                node ->
+                        n * monitor.history().getsUnderWay(node) * SimulationPlan.LARGE_BYTES
+                                + n * monitor.lists().bytesUnderWay(node));
     }
 }

@@ -40,6 +40,7 @@ public final class InvariantMonitor implements SimClusterListener {
     private final StoreHistoryChecker stores;
     private final TimestampChecker timestampChecker;
     private final SnapshotWitnessTracker snapshots;
+    private final ListChecker lists;
 
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
@@ -51,6 +52,11 @@ public final class InvariantMonitor implements SimClusterListener {
         this.heldByAll = new CommonVersionTracker(cluster, this);
         this.timestampChecker = new TimestampChecker(cluster);
         this.snapshots = new SnapshotWitnessTracker(cluster, stores);
+        this.lists = new ListChecker(cluster, this);
+    }
+
+    public ListChecker lists() {
+        return lists;
     }
 
     VersionContentChecker versions() {
@@ -254,6 +260,7 @@ public final class InvariantMonitor implements SimClusterListener {
             stores.removalOrdered(from, reap);
         }
         unsynced().asked(from, request);
+        lists.asked(request);
     }
 
     @Override

@@ -52,6 +52,12 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     /** Whether the time ran out while a slow disk was creating a log for a hint of this write. */
     boolean waitedForHintLog;
 
+    /** How long it may take; a line of a batch may wait for the other lines. */
+    long maxMillis = ClientHistoryChecker.MAX_MILLIS;
+
+    /** Whether it is a line of a batch that was not attempted. */
+    boolean skipped;
+
     WriteOutcome written;
     ReadOutcome read;
 
@@ -85,7 +91,7 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     }
 
     boolean rejected() {
-        return written instanceof WriteOutcome.Rejected;
+        return skipped || written instanceof WriteOutcome.Rejected;
     }
 
     /** What a read found, tombstones and expired values included, or null. */

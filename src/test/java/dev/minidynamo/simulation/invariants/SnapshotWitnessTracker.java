@@ -70,4 +70,8 @@ final class SnapshotWitnessTracker {
                 && List.of(Kind.NEWEST, Kind.STALE, Kind.MISSING).contains(answer.answer())
                 && (answer.version() == null || answer.version().compareTo(before) < 0);
     }
+
+    boolean anyStartedWithoutWitness() {
+        return !startedWithoutWitness.isEmpty();
+    }
 }

@@ -58,6 +58,7 @@ public final class MutantCatalog {
         ClockMutants.addTo(all);
         RestartMutants.addTo(all);
         FolderMutants.addTo(all);
+        ListMutants.addTo(all);
         return all;
     }
 

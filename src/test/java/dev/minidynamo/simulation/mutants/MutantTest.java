@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
@@ -42,7 +43,8 @@ class MutantTest {
                     PlanGenerator.FILES,
                     PlanGenerator.BACKUPS,
                     PlanGenerator.SPEEDS,
-                    OperatorPlanGenerator.FIRST_SEED);
+                    OperatorPlanGenerator.FIRST_SEED,
+                    BulkPlanGenerator.FIRST_SEED);
 
     /** So few seeds catch these that the search takes long. */
     private static final Set<String> RARE =

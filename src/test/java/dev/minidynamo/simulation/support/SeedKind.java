@@ -3,6 +3,7 @@ package dev.minidynamo.simulation.support;
 import dev.minidynamo.simulation.SiblingSimulationTest;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
@@ -16,6 +17,7 @@ public enum SeedKind {
     SPEEDS(PlanGenerator.SPEEDS),
     TIGHT(SmallLimitsPlanGenerator.FIRST_SEED),
     OPERATORS(OperatorPlanGenerator.FIRST_SEED),
+    BULK(BulkPlanGenerator.FIRST_SEED),
     CARTS(0),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),
     OPERATOR_CARTS(OperatorPlanGenerator.FIRST_SEED);

@@ -120,6 +120,8 @@ public final class SiblingSimulation {
     private void take(PlanStep step) {
         switch (step) {
             case PlanStep.Request request -> history.invoke(request);
+            case PlanStep.Batch _, PlanStep.Listing _ ->
+                    throw new IllegalArgumentException("not for carts: " + step);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
             case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());

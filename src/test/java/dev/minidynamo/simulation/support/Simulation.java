@@ -5,6 +5,7 @@ import dev.minidynamo.simulation.invariants.ConvergenceChecker;
 import dev.minidynamo.simulation.invariants.HealthChecker;
 import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.invariants.ListChecker;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -142,6 +143,7 @@ public final class Simulation {
         converge(); // a value that has expired since may be gone at some of its owners only
         finalCheck.check();
         serveAgain();
+        listAgain();
         converge();
         finalCheck.check();
         new ResourceBoundsChecker(cluster).compactAll();
@@ -166,6 +168,22 @@ public final class Simulation {
         history.strict().check();
     }
 
+    /** P15: once all is well, every node lists. Only plans with lists do this. */
+    private void listAgain() {
+        if (plan.steps().stream().noneMatch(PlanStep.Listing.class::isInstance)) {
+            return;
+        }
+        ListChecker lists = monitor.lists();
+        for (SimNode node : cluster.members()) {
+            int before = lists.answered();
+            lists.list(new PlanStep.Listing(0, node.index, "", 1_000, true, 0, false));
+            runFor(ClientHistoryChecker.MAX_MILLIS);
+            InvariantViolation.check(
+                    lists.answered() > before, "P15", () -> node.id + " lists nothing");
+        }
+        lists.checkAllEnded();
+    }
+
     private static PlanStep.Request request(int id, PlanStep.Verb verb, int node, int key) {
         return new PlanStep.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
     }
@@ -173,6 +191,8 @@ public final class Simulation {
     private void perform(PlanStep step) {
         switch (step) {
             case PlanStep.Request request -> monitor.clients().submit(request);
+            case PlanStep.Batch batch -> monitor.history().invoke(batch);
+            case PlanStep.Listing listing -> monitor.lists().list(listing);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
             case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());

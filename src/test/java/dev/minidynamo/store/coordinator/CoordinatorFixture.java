@@ -271,12 +271,22 @@ final class CoordinatorFixture implements Transport {
 
     /** Answers the question for a page of keys. */
     void lists(int place, Reply reply) {
+        lists(place, 0, reply);
+    }
+
+    /** Says how many partitions a node still has to copy, and then lists its keys. */
+    void lists(int place, int pending, Reply reply) {
+        Reply progress = new Reply.SharedRing(ring.members(), pending, 0, 0);
+        answer(place, progress, request -> request instanceof Request.ShareRing);
         answer(place, reply, request -> request instanceof Request.Scan);
     }
 
-    /** Answers what is held of a key. */
-    void inspects(int place, String key, Reply reply) {
-        answer(place, reply, new Request.Inspect(Key.utf8(key))::equals);
+    /** Answers the read of a key that a node was sent. */
+    void reads(int place, String key, Reply reply) {
+        answer(
+                place,
+                reply,
+                asked -> asked instanceof Request.Read read && read.key().equals(Key.utf8(key)));
     }
 
     /** Answers the last such request that a node was sent. */

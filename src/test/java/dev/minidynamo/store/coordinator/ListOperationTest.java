@@ -2,7 +2,9 @@ package dev.minidynamo.store.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 
 import org.junit.jupiter.api.Test;
@@ -10,26 +12,29 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A page of keys, of which each node tells those that it believes to be alive. */
+/** P15: a page of keys, of which each node returns those that it believes to be alive. */
 class ListOperationTest {
 
     private static final long WRITTEN = 900_000;
-    private static final long DELETED = 950_000;
+    private static final Reply VALUE =
+            new Reply.Found(
+                    new Cell.Live(
+                            CoordinatorFixture.version(WRITTEN),
+                            new byte[1],
+                            Cell.DEFAULT_CONTENT_TYPE,
+                            Cell.NEVER));
+    private static final Reply DELETED =
+            new Reply.Found(new Cell.Tombstone(CoordinatorFixture.version(950_000)));
 
     private final CoordinatorFixture fixture = new CoordinatorFixture(3, 3, 2, 2);
 
-    private static Reply.PageEntry entry(String key, long writtenAt, long deadSince) {
-        return new Reply.PageEntry(
-                Key.utf8(key), CoordinatorFixture.version(writtenAt), 1, deadSince);
-    }
-
     private static Reply page(boolean more, String... keys) {
+        Version version = CoordinatorFixture.version(WRITTEN);
         return new Reply.Page(
-                Stream.of(keys).map(key -> entry(key, WRITTEN, Long.MAX_VALUE)).toList(), more);
-    }
-
-    private static Reply knows(String key, long writtenAt, long deadSince) {
-        return new Reply.Inspected(entry(key, writtenAt, deadSince), true, List.of());
+                Stream.of(keys)
+                        .map(key -> new Reply.PageEntry(Key.utf8(key), version, 1, Long.MAX_VALUE))
+                        .toList(),
+                more);
     }
 
     private List<String> listed() {
@@ -37,49 +42,85 @@ class ListOperationTest {
                 .entries().stream().map(entry -> entry.key().toString()).toList();
     }
 
-    @Test
-    void keysThatAllOwnersReturnAreListedAtOnce() {
-        fixture.list(10);
-        for (int node = 0; node < 3; node++) {
-            fixture.lists(node, page(false, "a", "b"));
-        }
-        assertThat(listed()).containsExactly("a", "b");
+    /** Lets the coordinator, and then one other owner, answer the read of a key. */
+    private void read(String key, Reply own, Reply other) {
+        fixture.reads(2, key, own);
+        fixture.reads(1, key, other);
     }
 
     @Test
-    void aKeyThatOneOwnerOmitsIsListedUnlessItIsDeletedThere() {
+    void keysOnWhichTwoOwnersAgreeAreListedAtOnce() {
         fixture.list(10);
-        fixture.lists(0, page(false, "a", "b", "c"));
+        fixture.lists(0, page(false, "a", "b"));
+        fixture.lists(1, page(false, "a", "b"));
+        assertThat(listed()).containsExactly("a", "b");
+        assertThat(fixture.coordinator.status().inFlightBytes()).isZero();
+        assertThat(fixture.coordinator.status().modes())
+                .extracting(CoordinatorStatus.ModeStatus::listed)
+                .containsExactlyInAnyOrder(0L, 1L);
+    }
+
+    @Test
+    void aReadDecidesAboutAKeyThatOneOwnerOmits() {
+        fixture.list(10);
+        fixture.lists(2, page(false, "a", "b", "c"));
+        assertThat(fixture.coordinator.status().inFlightBytes()).isPositive();
         fixture.lists(1, page(false, "c"));
-        fixture.lists(2, CoordinatorFixture.FAILED);
-        assertThat(fixture.listed).isNull();
-        fixture.inspects(1, "a", knows("a", DELETED, DELETED));
-        fixture.inspects(1, "b", new Reply.Inspected(null, false, List.of()));
+        fixture.silence();
+        read("a", VALUE, DELETED);
+        read("b", VALUE, new Reply.Missing());
         assertThat(listed()).containsExactly("b", "c");
     }
 
     @Test
-    void aDeleteThatWasOverwrittenSinceHidesNothing() {
+    void aKeyThatCannotBeReadFailsThePage() {
         fixture.list(10);
-        fixture.lists(0, page(false, "a"));
-        fixture.lists(1, page(false, "a"));
-        fixture.lists(2, page(false));
-        fixture.inspects(2, "a", knows("a", WRITTEN - 1, WRITTEN - 1));
+        fixture.lists(2, page(false, "a"));
+        fixture.lists(1, page(false));
+        fixture.silence();
+        read("a", VALUE, CoordinatorFixture.FAILED);
+        fixture.reads(0, "a", CoordinatorFixture.FAILED);
+        assertThat(((ListOutcome.Unavailable) fixture.listed).why()).contains("the key a");
+    }
+
+    @Test
+    void thePageEndsWhereTheFirstNodeStopped() {
+        fixture.list(10);
+        fixture.lists(0, page(true, "a"));
+        fixture.lists(1, page(false, "a", "b"));
         assertThat(listed()).containsExactly("a");
+        assertThat(((ListOutcome.Page) fixture.listed).next()).isEqualTo(Key.utf8("a"));
     }
 
     @Test
     void aPageOfWhichNothingIsLeftIsFollowedByTheNext() {
         fixture.list(1);
-        fixture.lists(0, page(true, "a"));
+        fixture.lists(2, page(true, "a"));
+        fixture.lists(1, page(false, "b"));
+        fixture.silence();
+        read("a", VALUE, DELETED);
+        assertThat(fixture.listed).isNull();
         fixture.lists(1, page(false, "b"));
         fixture.lists(2, page(false, "b"));
-        fixture.inspects(1, "a", knows("a", DELETED, DELETED));
-        fixture.inspects(2, "a", knows("a", DELETED, DELETED));
-        assertThat(fixture.listed).isNull();
-        for (int node = 0; node < 3; node++) {
-            fixture.lists(node, page(false, "b"));
-        }
         assertThat(listed()).containsExactly("b");
+    }
+
+    @Test
+    void aNodeThatStillCopiesPartitionsDoesNotCount() {
+        fixture.list(10);
+        fixture.lists(0, 1, page(false));
+        fixture.lists(1, page(false));
+        assertThat(fixture.listed).isNull();
+        fixture.lists(2, CoordinatorFixture.FAILED);
+        assertThat(fixture.listed).isInstanceOf(ListOutcome.Unavailable.class);
+    }
+
+    @Test
+    void theAnswersOfAllMembersSufficeWhileAllOfThemCopy() {
+        fixture.list(10);
+        for (int node = 0; node < 3; node++) {
+            fixture.lists(node, 1, page(false, "a"));
+        }
+        assertThat(listed()).containsExactly("a");
     }
 }

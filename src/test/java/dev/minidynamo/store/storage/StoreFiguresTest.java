@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -196,6 +197,7 @@ class StoreFiguresTest {
                         fixture.store.scan(
                                 new Request.Scan(
                                         new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
+                                List.of(),
                                 done));
                 report(
                         "scan of 1 million keys in steps: %.1f ms",

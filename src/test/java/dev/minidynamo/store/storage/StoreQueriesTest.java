@@ -31,7 +31,7 @@ class StoreQueriesTest {
 
     private Reply.Page scan(Key after, int limit) {
         List<Reply.Page> pages = new ArrayList<>();
-        fixture.store().scan(new Request.Scan(K, after, limit), pages::add);
+        fixture.store().scan(new Request.Scan(K, after, limit), List.of(), pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }

@@ -1,0 +1,187 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The nodes' replies for one page of a list, and what follows from them (P15). It sends nothing.
+ *
+ * <p>No key is missed if, for each partition, R owners have answered that may answer reads of it.
+ * While the ring changes, there may be too few such owners. Then all members have to answer,
+ * because a read can find only what one of them has.
+ *
+ * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
+ * at the smallest key at which a node stopped. Example: n1 returns the keys from a to f and has
+ * more, and n2 returns the keys from a to k. The page ends at f.
+ */
+final class ListRound {
+
+    /**
+     * A key for which some node has a value.
+     *
+     * @param agreed whether at least R owners have answered, and all of them with this entry
+     */
+    record Candidate(PageEntry entry, boolean agreed) {}
+
+    /** The candidates of a page in key order, and the key after which the next page begins. */
+    record Candidates(List<Candidate> keys, @Nullable Key next) {}
+
+    private final Ring ring;
+    private final OperationOptions options;
+    private final Set<NodeId> open;
+    private final Map<NodeId, Reply.Page> pages = new TreeMap<>();
+
+    /** The nodes with a page that had all their data before they began it. */
+    private final Set<NodeId> complete = new TreeSet<>();
+
+    ListRound(Ring ring, OperationOptions options, List<NodeId> asked) {
+        this.ring = ring;
+        this.options = options;
+        this.open = new TreeSet<>(asked);
+    }
+
+    void onPage(NodeId from, Reply.Page page, boolean hasAllData) {
+        open.remove(from);
+        pages.put(from, page);
+        if (hasAllData) {
+            complete.add(from);
+        }
+    }
+
+    void onFailure(NodeId from) {
+        open.remove(from);
+    }
+
+    VoteCount.State state() {
+        if (pages.size() == ring.nodes().size()
+                || (answered() >= options.quorum() && !hintMayCome())) {
+            return VoteCount.State.REACHED;
+        }
+        boolean allMayAnswer = pages.size() + open.size() == ring.nodes().size();
+        int mayCount = fewestOwners(node -> complete.contains(node) || open.contains(node));
+        return allMayAnswer || mayCount >= options.quorum()
+                ? VoteCount.State.PENDING
+                : VoteCount.State.IMPOSSIBLE;
+    }
+
+    /** Returns the number of answers that count, for the partition with the fewest. */
+    int answered() {
+        return fewestOwners(complete::contains);
+    }
+
+    private int fewestOwners(Predicate<NodeId> counts) {
+        return (int)
+                ring.preferenceLists().stream()
+                        .mapToLong(list -> list.owners().stream().filter(counts).count())
+                        .min()
+                        .orElse(0);
+    }
+
+    /** Like a sloppy read, a sloppy list waits for the fallbacks of an owner that has failed. */
+    private boolean hintMayCome() {
+        return options.mode() != QuorumMode.STRICT
+                && ring.preferenceLists().stream()
+                        .filter(list -> list.owners().stream().anyMatch(this::hasFailed))
+                        .anyMatch(list -> list.fallbacks().stream().anyMatch(open::contains));
+    }
+
+    private boolean hasFailed(NodeId node) {
+        return !pages.containsKey(node) && !open.contains(node);
+    }
+
+    /** Merges the pages, which are all in key order, into at most {@code limit} candidates. */
+    Candidates merge(int limit) {
+        List<Cursor> cursors = new ArrayList<>();
+        pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
+        List<Candidate> keys = new ArrayList<>();
+        while (true) {
+            PageEntry first = smallest(cursors);
+            boolean unknown = cursors.stream().anyMatch(Cursor::isAtUnknownKeys);
+            if (first == null && !unknown) {
+                return new Candidates(keys, null);
+            }
+            if (first == null || unknown || keys.size() == limit) {
+                return new Candidates(keys, keys.getLast().entry().key());
+            }
+            keys.add(take(first.key(), cursors));
+        }
+    }
+
+    private static @Nullable PageEntry smallest(List<Cursor> cursors) {
+        PageEntry smallest = null;
+        for (Cursor cursor : cursors) {
+            PageEntry entry = cursor.peek();
+            if (entry != null && (smallest == null || entry.key().compareTo(smallest.key()) < 0)) {
+                smallest = entry;
+            }
+        }
+        return smallest;
+    }
+
+    /** Takes the entries of a key from all pages, and compares those of its owners. */
+    private Candidate take(Key key, List<Cursor> cursors) {
+        PreferenceList nodes = ring.preferenceList(key);
+        PageEntry any = null;
+        PageEntry ofOwners = null;
+        int owners = 0;
+        int alike = 0;
+        for (Cursor cursor : cursors) {
+            PageEntry entry = cursor.take(key);
+            any = entry == null ? any : entry;
+            if (nodes.isOwner(cursor.node)) {
+                ofOwners = ofOwners == null ? entry : ofOwners;
+                owners++;
+                alike += entry != null && entry.equals(ofOwners) ? 1 : 0;
+            }
+        }
+        return new Candidate(
+                Objects.requireNonNull(ofOwners == null ? any : ofOwners),
+                alike == owners && owners >= options.quorum());
+    }
+
+    /** A position in the page of one node. */
+    private static final class Cursor {
+
+        private final NodeId node;
+        private final Reply.Page page;
+        private int next;
+
+        Cursor(NodeId node, Reply.Page page) {
+            this.node = node;
+            this.page = page;
+        }
+
+        @Nullable PageEntry peek() {
+            return next < page.entries().size() ? page.entries().get(next) : null;
+        }
+
+        /** Returns the node's entry for a key, or null if it has none, and moves past it. */
+        @Nullable PageEntry take(Key key) {
+            PageEntry entry = peek();
+            if (entry == null || !entry.key().equals(key)) {
+                return null;
+            }
+            next++;
+            return entry;
+        }
+
+        boolean isAtUnknownKeys() {
+            return page.more() && next == page.entries().size();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Runs the reads and writes of requests for many keys, a limited number at a time. All such
+ * requests of a node share one window, and take turns in it. So they cannot fill the queues and the
+ * memory that single requests need (P12).
+ */
+final class OperationWindow {
+
+    /** Fills one batch to each peer. More operations would only wait longer. */
+    private static final int MAX_OPERATIONS = 256;
+
+    /** One read or write. */
+    interface Operation {
+
+        /** Returns the size of the value that it is expected to hold in memory. */
+        long bytes();
+
+        /** Starts the operation, which runs {@code end} once, possibly before this returns. */
+        void start(Runnable end);
+    }
+
+    private final Scheduler scheduler;
+    private final long maxBytes;
+
+    /** The requests with waiting operations; the first one has the next turn. */
+    private final Deque<Queue<Operation>> turns = new ArrayDeque<>();
+
+    private int running;
+    private long runningBytes;
+    private boolean fillScheduled;
+
+    OperationWindow(Scheduler scheduler, long maxBytes) {
+        this.scheduler = scheduler;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Returns the limit for the values of running operations. One operation can always run. */
+    long maxBytes() {
+        return maxBytes;
+    }
+
+    /** Returns the entrance for one request, whose operations start in the order of arrival. */
+    Consumer<Operation> newRequest() {
+        Queue<Operation> waiting = new ArrayDeque<>();
+        return operation -> {
+            if (waiting.isEmpty()) {
+                turns.add(waiting);
+            }
+            waiting.add(operation);
+            fillSoon();
+        };
+    }
+
+    private void fillSoon() {
+        if (!fillScheduled && !turns.isEmpty()) {
+            fillScheduled = true;
+            scheduler.execute(this::fill);
+        }
+    }
+
+    /** Starts at most one window of operations, even if each of them ends at once. */
+    private void fill() {
+        fillScheduled = false;
+        for (int room = MAX_OPERATIONS - running; room > 0 && !turns.isEmpty(); room--) {
+            long bytes = turns.element().element().bytes();
+            if (running > 0 && runningBytes + bytes > maxBytes) {
+                return;
+            }
+            Queue<Operation> waiting = turns.remove();
+            Operation operation = waiting.remove();
+            if (!waiting.isEmpty()) {
+                turns.add(waiting);
+            }
+            start(operation, bytes);
+        }
+    }
+
+    private void start(Operation operation, long bytes) {
+        running++;
+        runningBytes += bytes;
+        Runnable end =
+                () -> {
+                    running--;
+                    runningBytes -= bytes;
+                    fillSoon();
+                };
+        if (!scheduler.attempt(() -> operation.start(end))) {
+            end.run();
+        }
+    }
+}

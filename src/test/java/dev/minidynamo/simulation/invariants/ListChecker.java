@@ -1,0 +1,205 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * P15: what the pages of lists contain.
+ *
+ * <p>When a page is requested, each key has a <i>floor</i>: the highest version that every read
+ * with the same r and mode has to meet. A listed key must have this version or a newer one. A key
+ * may be left out only if it has no floor, or if a delete or an expiry may have hidden the floor.
+ */
+public final class ListChecker {
+
+    /** A page may start again within one timeout, and then has four steps of one timeout each. */
+    private static final long MAX_MILLIS = 5 * ClientHistoryChecker.MAX_MILLIS;
+
+    private final SimCluster cluster;
+    private final InvariantMonitor monitor;
+    private final List<Page> open = new ArrayList<>();
+
+    /** For each key, when a node last asked another one for its copy. */
+    private final Map<Key, Long> lastReadNanos = new TreeMap<>();
+
+    private int answered;
+
+    private record Page(
+            PlanStep.Listing listing,
+            Request.Scan scan,
+            long sinceNanos,
+            Map<Key, Version> floors) {
+
+        @Override
+        public String toString() {
+            return listing + " after " + scan.after();
+        }
+    }
+
+    ListChecker(SimCluster cluster, InvariantMonitor monitor) {
+        this.cluster = cluster;
+        this.monitor = monitor;
+    }
+
+    /** Returns the number of pages that were answered with keys. */
+    public int answered() {
+        return answered;
+    }
+
+    public void list(PlanStep.Listing listing) {
+        new SimBulkClient(cluster)
+                .list(
+                        listing,
+                        (scan, options) -> {
+                            SimNode node = cluster.nodes.get(listing.node());
+                            Page page =
+                                    new Page(
+                                            listing,
+                                            scan,
+                                            cluster.loop.nowNanos(),
+                                            floors(node, options));
+                            cluster.trace.add(22, listing.node(), () -> "client: " + page);
+                            open.add(page);
+                            return outcome -> ended(page, outcome);
+                        });
+    }
+
+    void asked(Request request) {
+        if (request instanceof Request.Read read) {
+            lastReadNanos.put(read.key(), cluster.loop.nowNanos());
+        }
+    }
+
+    /** Returns how many bytes the lists of a node may hold. */
+    long bytesUnderWay(SimNode node) {
+        long ofAPage =
+                cluster.keys.size()
+                        * (cluster.nodes.size() * 110L + 2 * ResourceBoundsChecker.VALUE_BYTES);
+        return ofAPage * open.stream().filter(page -> page.listing.node() == node.index).count();
+    }
+
+    private Map<Key, Version> floors(SimNode node, OperationOptions options) {
+        ClusterConfig config = node.node().ring().members().config();
+        boolean meetsStrictWrites = options.quorum() + config.w() > config.n();
+        Map<Key, Version> floors = new TreeMap<>();
+        for (Key key : cluster.keys) {
+            floors.put(
+                    key,
+                    ClientHistoryChecker.higher(
+                            monitor.heldByAll().held(node.ring(), key),
+                            meetsStrictWrites ? monitor.history().strictlyStored(key) : null));
+        }
+        return floors;
+    }
+
+    private void ended(Page page, ListOutcome outcome) {
+        InvariantViolation.check(open.remove(page), "I11", () -> "answered twice: " + page);
+        checkTime(page, "answered late: ");
+        cluster.trace.add(23, page.listing.node(), () -> "client: " + page + ": " + outcome);
+        if (outcome instanceof ListOutcome.Page keys) {
+            answered++;
+            checkForm(page, keys);
+            page.floors.forEach((key, floor) -> checkKey(page, keys, key, floor));
+        }
+    }
+
+    private void checkForm(Page page, ListOutcome.Page keys) {
+        Key previous = page.scan.after();
+        for (Reply.PageEntry entry : keys.entries()) {
+            Key key = entry.key();
+            check(
+                    covers(page, keys, key) && (previous == null || previous.compareTo(key) < 0),
+                    key + " is out of order",
+                    page);
+            check(!monitor.versions().isDelete(key, entry.version()), key + " is deleted", page);
+            previous = key;
+        }
+        check(keys.entries().size() <= page.scan.limit(), "too many keys", page);
+        int values = page.listing.withValues() ? keys.entries().size() : 0;
+        check(keys.values().size() == values, "not one value for each key", page);
+        for (int i = 0; i < values; i++) {
+            Reply.PageEntry entry = keys.entries().get(i);
+            Cell.Live value = keys.values().get(i).getFirst();
+            check(value.version().equals(entry.version()), "another key's value", page);
+            monitor.history().wasWritten(entry.key(), value);
+        }
+    }
+
+    private static boolean covers(Page page, ListOutcome.Page keys, Key key) {
+        return key.startsWith(page.scan.prefix())
+                && (page.scan.after() == null || page.scan.after().compareTo(key) < 0)
+                && (keys.next() == null || key.compareTo(keys.next()) <= 0);
+    }
+
+    private void checkKey(Page page, ListOutcome.Page keys, Key key, Version floor) {
+        if (floor == null || !covers(page, keys, key) || readsMayMissTheFloor(page, key)) {
+            return;
+        }
+        Reply.PageEntry listed =
+                keys.entries().stream().filter(e -> e.key().equals(key)).findAny().orElse(null);
+        if (listed == null) {
+            check(
+                    monitor.history().mayHaveEnded(key, floor),
+                    key + " is left out, though every read finds " + floor,
+                    page);
+        } else {
+            check(
+                    !floor.isNewerThan(listed.version()),
+                    key + " is listed with " + listed.version() + ", not with " + floor,
+                    page);
+        }
+    }
+
+    /**
+     * Whether reads have no floor: after the exceptions of P5 and, for a sloppy read, if a disk was
+     * lost or a fallback may have answered.
+     */
+    private boolean readsMayMissTheFloor(Page page, Key key) {
+        if (monitor.unsynced().lastLossNanos() >= 0
+                || PlanQueries.hidesLostData(cluster.plan)
+                || monitor.snapshots().anyStartedWithoutWitness()) {
+            return true;
+        }
+        boolean hasFallbacks =
+                IntStream.range(0, cluster.rings())
+                        .anyMatch(ring ->
+                                !cluster.ring(ring).preferenceList(key).fallbacks().isEmpty());
+        boolean read = lastReadNanos.getOrDefault(key, -1L) >= page.sinceNanos;
+        return !page.listing.strict() && (monitor.anyDestroyed() || (read && hasFallbacks));
+    }
+
+    private static void check(boolean holds, String problem, Page page) {
+        InvariantViolation.check(holds, "P15", () -> problem + ": " + page);
+    }
+
+    /** I11 at the end: every page was answered, unless its coordinator was interrupted. */
+    public void checkAllEnded() {
+        open.forEach(page -> checkTime(page, "never answered: "));
+    }
+
+    private void checkTime(Page page, String problem) {
+        long millis = (cluster.loop.nowNanos() - page.sinceNanos) / 1_000_000;
+        SimNode node = cluster.nodes.get(page.listing.node());
+        InvariantViolation.check(
+                millis <= MAX_MILLIS || node.interruptedNanos() >= page.sinceNanos,
+                "I11",
+                () -> problem + page + " after " + millis + " ms");
+    }
+}
