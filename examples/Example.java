@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A client in plain Java: java examples/Example.java [URL [KEY]]. */
@@ -32,6 +31,20 @@ public final class Example {
         System.out.println("delete " + send(request.DELETE()).statusCode());
         System.out.println("get " + send(request.GET()).statusCode());
         System.out.println("cart " + cart(URI.create(base + "/kv?key=cart%2F" + encoded)));
+        System.out.println("many " + many(base, "many%2F" + encoded + "%2F"));
+    }
+
+    /** One request stores many keys, and another one lists them with their values. */
+    private static String many(String base, String prefix) throws Exception {
+        String lines =
+                """
+                {"keyEncoded":"%1$s0","value":"one"}
+                {"keyEncoded":"%1$s1","value":"two"}
+                """
+                        .formatted(prefix);
+        send(HttpRequest.newBuilder(URI.create(base + "/kv")).POST(BodyPublishers.ofString(lines)));
+        URI list = URI.create(base + "/kv?values=true&prefix=" + prefix);
+        return String.join(", ", values(send(HttpRequest.newBuilder(list))));
     }
 
     /** Keys that begin with "cart/" keep both values until one who has read them writes. */
@@ -41,15 +54,19 @@ public final class Example {
         HttpResponse<String> both = send(HttpRequest.newBuilder(cart));
         if (both.statusCode() == 300) {
             Set<String> things = new TreeSet<>();
-            Matcher value = Pattern.compile("\"value\":\"([^\"]*)\"").matcher(both.body());
-            while (value.find()) {
-                things.addAll(List.of(value.group(1).split(", ")));
-            }
-            send(HttpRequest.newBuilder(cart)
-                    .header("Dynamo-Context", header(both, "Dynamo-Context"))
-                    .PUT(BodyPublishers.ofString(String.join(", ", things))));
+            values(both).forEach(value -> things.addAll(List.of(value.split(", "))));
+            send(
+                    HttpRequest.newBuilder(cart)
+                            .header("Dynamo-Context", header(both, "Dynamo-Context"))
+                            .PUT(BodyPublishers.ofString(String.join(", ", things))));
         }
         return send(HttpRequest.newBuilder(cart)).body();
+    }
+
+    /** Returns the values in an answer. A real program would use a library for JSON. */
+    private static List<String> values(HttpResponse<String> answer) {
+        Pattern value = Pattern.compile("\"value\":\"([^\"]*)\"");
+        return value.matcher(answer.body()).results().map(found -> found.group(1)).toList();
     }
 
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {

@@ -31,3 +31,9 @@ if (both.status === 300) {
   await fetch(cart, { method: "PUT", body: [...things].sort().join(", "), headers });
 }
 console.log(`cart ${await (await fetch(cart)).text()}`);
+
+// One request stores many keys, and another one lists them with their values.
+const lines = ["one", "two"].map((value, n) => JSON.stringify({ key: `many/${key}/${n}`, value }));
+await fetch(`${base}/kv`, { method: "POST", body: lines.join("\n") });
+const page = await fetch(`${base}/kv?values=true&prefix=${encodeURIComponent(`many/${key}/`)}`);
+console.log(`many ${(await page.json()).keys.map(({ value }) => value).join(", ")}`);

@@ -40,3 +40,10 @@ if status == 300:
     things = {thing for each in json.loads(body)["values"] for thing in each["value"].split(", ")}
     send("PUT", CART, ", ".join(sorted(things)).encode(), {"Dynamo-Context": headers["Dynamo-Context"]})
 print(f"cart {send('GET', CART)[2].decode()}")
+
+# One request stores many keys, and another one lists them with their values.
+lines = "".join(json.dumps({"key": f"many/{KEY}/{n}", "value": word}) + "\n" for n, word in enumerate(["one", "two"]))
+DIRECT.open(f"{BASE}/kv", lines.encode(), timeout=10).close()
+prefix = urllib.parse.quote(f"many/{KEY}/", safe="")
+with DIRECT.open(f"{BASE}/kv?values=true&prefix={prefix}", timeout=10) as page:
+    print("many " + ", ".join(entry["value"] for entry in json.load(page)["keys"]))

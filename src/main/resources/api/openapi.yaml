@@ -15,8 +15,8 @@ info:
     lists of keys and other answers, but no values, because their `ETag` would change. Browsers run no script in a stored page
     (`Content-Security-Policy: sandbox`).
 
-    The dashboard passes `/kv` on to a node that is up, and waits for the request's `timeout` and 0.8 s more. If the node does not answer,
-    a read goes to the next node, and so does a write that was not sent. A write that may have reached the node gets 502, and may still appear.
+    The dashboard passes `/kv` on to a node that is up, and waits for the request's `timeout` and 0.8 s more; longer for a list or a batch. If the
+    node does not answer, a read goes to the next node, and so does a write that was not sent. A write that may have reached the node gets 502, and may still appear.
   license:
     name: MIT
     identifier: MIT
@@ -152,7 +152,8 @@ paths:
       summary: List keys in order, or read one key that a path cannot contain
       description: |
         With `key`, this is a read like that of `/kv/{key}`, with the same parameters. Without `key`, it returns a page of keys, and accepts
-        `prefix`, `limit`, `cursor`, `r` and `timeout`.
+        `prefix`, `limit`, `cursor`, `values`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
+        find, or it fails. A page can end early, so go on until `cursor` is null.
       parameters: &listParameters
         - name: key
           in: query
@@ -164,12 +165,16 @@ paths:
           schema: { type: string, maxLength: 1024 }
         - name: limit
           in: query
-          description: The maximum number of keys on the page. The default is 100. A page of more than 1,000 long keys can end earlier.
+          description: The maximum number of keys on the page. The default is 100.
           schema: { type: integer, minimum: 1, maximum: 10000 }
         - name: cursor
           in: query
           description: The cursor of the previous page.
           schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
+        - name: values
+          in: query
+          description: With `true`, each key of the page is read, and its entry has its value. The page ends at about 2 MiB of values.
+          schema: { type: boolean }
         - $ref: "#/components/parameters/r"
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/mode"
@@ -245,6 +250,76 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
       responses: *deleteResponses
+    post:
+      tags: [keys and values]
+      operationId: batch
+      summary: Store, delete and read many keys
+      description: |
+        The body has up to 10,000 lines of JSON (`BatchLine`) and 4 MiB, whatever its `Content-Type`. It is checked as a whole first. Each line
+        is then one ordinary request, with its own quorum and result. Lines are not atomic together; those of one key take effect in their order.
+      parameters:
+        - $ref: "#/components/parameters/r"
+        - $ref: "#/components/parameters/w"
+        - $ref: "#/components/parameters/mode"
+        - $ref: "#/components/parameters/timeout"
+      requestBody:
+        required: true
+        content:
+          application/x-ndjson:
+            schema: { type: string }
+            example: |
+              {"key":"user/1","value":"Ann","contentType":"text/plain"}
+              {"key":"user/2","delete":true}
+              {"key":"user/1","get":true}
+          application/json:
+            schema: { type: array, items: { $ref: "#/components/schemas/BatchLine" } }
+      responses:
+        "200":
+          description: Every line has succeeded. A key that does not exist is no failure.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BatchResults" }
+        "400":
+          description: A line or a parameter is not valid; nothing was stored.
+          content: &batchProblem
+            application/problem+json:
+              schema: { $ref: "#/components/schemas/BatchProblem" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/TooSlow" }
+        "413":
+          description: The body or a value is too large, or there are too many lines; nothing was stored.
+          content: *batchProblem
+        "415": { $ref: "#/components/responses/Coded" }
+        "503":
+          description: >-
+            At least one line has failed or was not attempted; `results` says which. Repeat those whose `status` is 503. An overloaded node
+            answers without `results`.
+          headers:
+            Retry-After: { $ref: "#/components/headers/RetryAfter" }
+          content: *batchProblem
+        "507":
+          description: Like 503, and at least one line has failed because too few replicas have space.
+          content: *batchProblem
+    options:
+      tags: [keys and values]
+      operationId: describe
+      summary: Show the limits of batches, and which keys keep siblings
+      responses:
+        "200":
+          description: The limits of this node.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [maxBatchLines, maxBatchBytes, maxValueBytes, siblings]
+                properties:
+                  maxBatchLines: { type: integer }
+                  maxBatchBytes: { type: integer }
+                  maxValueBytes: { type: integer }
+                  siblings: { type: array, items: { type: string } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
 
   /health:
     get:
@@ -682,6 +757,60 @@ components:
               replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
         hinted: { type: array, items: { type: string } }
         repaired: { type: array, items: { type: string } }
+    ValueFields:
+      type: object
+      description: A value, as in a line of an export.
+      properties:
+        value: { type: string, description: "The value as text. An answer has it only if it is UTF-8 of up to 1 MiB without control characters." }
+        valueBase64: { type: string, contentEncoding: base64, description: Any other value. }
+        contentType: { type: string, description: Missing for `application/octet-stream`. }
+        expiresAtMillis: { type: integer, format: int64, description: "When the value expires, in milliseconds since 1970." }
+    Values:
+      allOf:
+        - $ref: "#/components/schemas/ValueFields"
+        - type: object
+          properties:
+            values: { type: array, items: { $ref: "#/components/schemas/ValueFields" }, description: The several values of a key that keeps siblings. }
+    BatchLine:
+      description: Has `key` or `keyEncoded`, and either a value, `delete` or `get`.
+      allOf:
+        - $ref: "#/components/schemas/Values"
+        - type: object
+          properties:
+            key: { type: string }
+            keyEncoded: { type: string, description: "The key, percent-encoded." }
+            delete: { type: boolean }
+            get: { type: boolean }
+            context: { type: string, description: "For a key that keeps siblings, the context of a read, as in `Dynamo-Context`." }
+    BatchResult:
+      allOf:
+        - $ref: "#/components/schemas/Values"
+        - type: object
+          required: [status, outcome]
+          properties:
+            key: { type: string }
+            keyEncoded: { type: string, description: Instead of a key that is not UTF-8. }
+            status: { type: integer, description: The status that the single request would have had. }
+            outcome:
+              type: string
+              enum: [written, expired, found, not found, conflict, rejected, indeterminate, disk full, unavailable, not attempted]
+              description: A line whose `expiresAtMillis` has passed is `expired`, and changes nothing.
+            detail: { type: string }
+            version: { type: string }
+            context: { type: string }
+    BatchResults:
+      type: object
+      required: [results]
+      properties:
+        results: { type: array, items: { $ref: "#/components/schemas/BatchResult" }, description: "One for each line, in their order." }
+    BatchProblem:
+      allOf:
+        - $ref: "#/components/schemas/Problem"
+        - type: object
+          properties:
+            line: { type: integer, description: "The line that is not valid, from 1." }
+            outcome: { type: string, enum: [rejected, indeterminate], description: "With `rejected`, no line has stored anything." }
+            results: { type: array, items: { $ref: "#/components/schemas/BatchResult" } }
     Page:
       type: object
       required: [keys, cursor]
@@ -689,14 +818,16 @@ components:
         keys:
           type: array
           items:
-            type: object
-            required: [key, keyEncoded, version, valueBytes, writtenAtMillis]
-            properties:
-              key: { type: string }
-              keyEncoded: { type: string }
-              version: { type: string }
-              valueBytes: { type: integer }
-              writtenAtMillis: { type: integer, format: int64 }
+            allOf:
+              - $ref: "#/components/schemas/Values"
+              - type: object
+                required: [key, keyEncoded, version, valueBytes, writtenAtMillis]
+                properties:
+                  key: { type: string, description: The key for display. }
+                  keyEncoded: { type: string }
+                  version: { type: string }
+                  valueBytes: { type: integer }
+                  writtenAtMillis: { type: integer, format: int64 }
         cursor:
           type: [string, "null"]
           description: The cursor of the next page; null on the last page.

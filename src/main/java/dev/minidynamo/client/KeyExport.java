@@ -1,73 +1,64 @@
 package dev.minidynamo.client;
 
-import org.jspecify.annotations.Nullable;
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.model.Key;
 
-import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.json.JsonMapper;
-
-import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * One export, by the command or the dashboard: a line with an {@link ExportRecord} for each key.
- */
+/** One export, by the command or the dashboard: all keys with a prefix, and their values. */
 public final class KeyExport {
 
     /** Ends an export that has failed. It is not JSON, so no reader takes the file for complete. */
     public static final String BROKEN_OFF = "INCOMPLETE: the export broke off here.\n";
 
-    /** Windows PowerShell decodes a program's output by a code page, which only ASCII survives. */
-    private static final ObjectWriter ASCII =
-            JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
+    private final KeyClient client;
+    private final KeyQuery query;
 
-    private final ClusterReader cluster;
-    private final Consumer<byte[]> output;
-    private boolean begun;
-
-    /**
-     * @param output receives each line with its line end, on the thread that runs the export
-     */
-    public KeyExport(ClusterReader cluster, Consumer<byte[]> output) {
-        this.cluster = cluster;
-        this.output = output;
+    public KeyExport(KeyClient client, KeyQuery query) {
+        this.client = client;
+        this.query = query;
     }
 
     /**
-     * Writes the keys that begin with a prefix, in key order. If it fails after the first line, it
-     * writes {@link #BROKEN_OFF} before it throws.
-     *
-     * @param prefix percent-encoded
+     * Passes a line for each key to {@code output}, in key order and on the calling thread. Throws
+     * a {@link ClientException} if a key cannot be listed or read.
      */
-    public void run(String prefix) throws InterruptedException {
-        try (OrderedExecutor<@Nullable ExportRecord> lines = new OrderedExecutor<>(this::write)) {
-            KeyLister.forEach(cluster, prefix, key -> lines.submit(key, () -> read(key)));
-            lines.finish();
-        } catch (RuntimeException | InterruptedException failure) {
-            if (begun) {
-                output.accept(BROKEN_OFF.getBytes(StandardCharsets.US_ASCII));
-            }
-            throw failure;
+    public void run(byte[] prefix, Consumer<KeyLine> output) {
+        Consumer<KeyLine> unlessGone =
+                line -> {
+                    if (!line.values().isEmpty()) {
+                        output.accept(line);
+                    }
+                };
+        try (OrderedExecutor<KeyLine> reads = new OrderedExecutor<>(unlessGone)) {
+            new KeyLister(client, query.with("values", "true"))
+                    .forEachPage(
+                            prefix,
+                            page -> {
+                                page.forEach(entry -> export(entry, reads, output));
+                                reads.finish();
+                            });
         }
     }
 
-    /** Reads a key; returns null if it no longer exists. */
-    private @Nullable ExportRecord read(String key) throws InterruptedException {
-        ClusterReader.Answer answer = cluster.read("/kv?key=" + key);
-        return switch (answer.http().status()) {
-            case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_MULT_CHOICE ->
-                    ExportRecord.of(key, answer.http());
-            case HttpURLConnection.HTTP_NOT_FOUND -> null;
-            default -> throw answer.failure();
-        };
+    /** The page of an older release has no values, so each of its keys is read. */
+    private void export(
+            KeyPage.Entry entry, OrderedExecutor<KeyLine> reads, Consumer<KeyLine> output) {
+        byte[] key = entry.keyBytes();
+        List<ValueToWrite> values = entry.toValues();
+        if (values.isEmpty()) {
+            reads.submit(Key.of(key), entry.valueBytes(), () -> read(key));
+        } else {
+            output.accept(new KeyLine(KeyLine.Action.PUT, key, values, ""));
+        }
     }
 
-    private void write(@Nullable ExportRecord line) {
-        if (line != null) {
-            begun = true;
-            String text = ASCII.writeValueAsString(line) + "\n";
-            output.accept(text.getBytes(StandardCharsets.US_ASCII));
+    private KeyLine read(byte[] key) {
+        ServerAnswer answer = client.send(KeyLine.get(key), query);
+        if (!answer.succeeded()) {
+            throw answer.refusal();
         }
+        return new KeyLine(KeyLine.Action.PUT, key, answer.values(), "");
     }
 }

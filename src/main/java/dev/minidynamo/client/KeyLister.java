@@ -1,50 +1,72 @@
 package dev.minidynamo.client;
 
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 
-import java.net.HttpURLConnection;
-
-/** Lists all keys of a cluster that begin with a prefix. */
+/** Goes through the keys that begin with a prefix, in key order, page by page (P15). */
 public final class KeyLister {
 
-    /** Each page makes the nodes scan their whole index, so pages are as long as they can be. */
-    private static final int KEYS_PER_PAGE = 10_000;
+    /** The first page is short, so that the first keys appear at once. */
+    private static final int FIRST_PAGE_KEYS = 1_000;
 
-    /** Nodes of older releases refuse a longer page. */
-    private static final int KEYS_PER_OLD_PAGE = 1_000;
+    private static final int MIN_PAGE_KEYS = 100;
 
-    private KeyLister() {}
+    /** A page is requested while the previous one is processed, unless its values exceed this. */
+    private static final long MAX_BYTES_TO_READ_AHEAD = 2 << 20;
 
-    /** Receives each key, percent-encoded. */
-    public interface KeyConsumer {
-        void accept(String key) throws InterruptedException;
+    private final KeyClient client;
+    private final KeyQuery query;
+
+    /** The one page that is received and parsed at a time in this process, to bound its memory. */
+    private static final Object RECEIVING = new Object();
+
+    public KeyLister(KeyClient client, KeyQuery query) {
+        this.client = client;
+        this.query = query;
     }
 
-    /**
-     * Passes each key that begins with a prefix to {@code consumer}, in key order.
-     *
-     * @param prefix percent-encoded
-     */
-    public static void forEach(ClusterReader cluster, String prefix, KeyConsumer consumer)
-            throws InterruptedException {
-        int limit = KEYS_PER_PAGE;
-        @Nullable String cursor = "";
-        while (cursor != null) {
-            ClusterReader.Answer answer =
-                    cluster.read("/kv?limit=" + limit + "&prefix=" + prefix + "&cursor=" + cursor);
-            if (answer.http().status() == HttpURLConnection.HTTP_BAD_REQUEST
-                    && limit > KEYS_PER_OLD_PAGE) {
-                limit = KEYS_PER_OLD_PAGE;
-                continue;
+    /** Passes the keys of each page to {@code consumer}, on the calling thread. */
+    public void forEachPage(byte[] prefix, Consumer<List<KeyPage.Entry>> consumer) {
+        ExecutorService reader = Executors.newSingleThreadExecutor();
+        try {
+            KeyPage page = page(prefix, "", FIRST_PAGE_KEYS);
+            while (page.cursor() != null) {
+                String cursor = page.cursor();
+                // Each page makes the nodes scan their whole index, so pages are as long as they
+                // can be. But the keys beyond a page that ends early would be listed in vain.
+                int limit =
+                        Math.clamp(
+                                10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);
+                FutureTask<KeyPage> next = new FutureTask<>(() -> page(prefix, cursor, limit));
+                if (page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum()
+                        <= MAX_BYTES_TO_READ_AHEAD) {
+                    reader.execute(next);
+                }
+                consumer.accept(page.keys());
+                page = new KeyPage(List.of(), null); // frees the values
+                next.run(); // does nothing if it has begun
+                page = OrderedExecutor.resultOf(next);
             }
-            KeyPage page = answer.http().as(KeyPage.class);
-            if (!answer.http().ok() || page == null || page.keys() == null) {
-                throw answer.failure();
+            consumer.accept(page.keys());
+        } finally {
+            reader.shutdownNow();
+        }
+    }
+
+    private KeyPage page(byte[] prefix, String cursor, int limit) {
+        synchronized (RECEIVING) {
+            ServerAnswer answer = client.list(prefix, cursor, limit, query);
+            if (!answer.succeeded()) {
+                throw answer.refusal();
             }
-            for (KeyPage.Entry entry : page.keys()) {
-                consumer.accept(entry.keyEncoded());
+            KeyPage page = answer.as(KeyPage.class);
+            if (page.keys() == null) {
+                throw answer.notANode();
             }
-            cursor = page.cursor();
+            return page;
         }
     }
 }

@@ -27,6 +27,12 @@ public final class NodeClient {
     /** The header with the versions that a client has read, and that its write replaces. */
     public static final String CONTEXT_HEADER = "Dynamo-Context";
 
+    /** The header with the time at which a value expires. */
+    public static final String EXPIRES_HEADER = "Dynamo-Expires";
+
+    /** The header that lists what each replica did. */
+    public static final String REPLICAS_HEADER = "Dynamo-Replicas";
+
     /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -116,7 +122,7 @@ public final class NodeClient {
         /** Parses the body as JSON; returns null if it is empty or does not fit {@code type}. */
         public <T> @Nullable T as(Class<T> type) {
             try {
-                return bytes.length == 0 ? null : JsonMapping.MAPPER.readValue(text(), type);
+                return bytes.length == 0 ? null : JsonMapping.MAPPER.readValue(bytes, type);
             } catch (JacksonException e) {
                 return null;
             }
@@ -145,8 +151,7 @@ public final class NodeClient {
      * Sends a request with the {@code context} of an earlier read. A write replaces the values of
      * that read. A blank context is omitted.
      *
-     * @throws IllegalArgumentException if a value is not valid in a header; the message is the name
-     *     of the header
+     * @throws ClientException if a value is not valid in a header
      */
     public Response send(
             String method,
@@ -186,7 +191,9 @@ public final class NodeClient {
                 request.header(name, value);
             }
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(name, e);
+            throw new ClientException(
+                    ClientException.Kind.INVALID,
+                    "the given value is not valid in the header " + name + "; use printable ASCII");
         }
     }
 

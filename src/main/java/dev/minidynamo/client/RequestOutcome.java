@@ -3,6 +3,9 @@ package dev.minidynamo.client;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+
 import java.util.stream.Stream;
 
 /** How a read or write ended: the field {@code outcome} of an explanation or of an error. */
@@ -23,6 +26,10 @@ public enum RequestOutcome {
     NOT_FOUND("not found"),
     /** Too few replicas have answered the read. */
     UNAVAILABLE("unavailable"),
+    /** A line of a batch was not carried out, and can be repeated. */
+    NOT_ATTEMPTED("not attempted"),
+    /** A line of a batch was not stored, because its value has already expired. */
+    EXPIRED("expired"),
     /** An outcome that only a newer node knows. No node sends this one. */
     UNKNOWN("unknown");
 
@@ -44,5 +51,23 @@ public enum RequestOutcome {
     @JsonValue
     public String word() {
         return word;
+    }
+
+    public static RequestOutcome of(WriteOutcome write) {
+        return switch (write) {
+            case WriteOutcome.Written _ -> WRITTEN;
+            case WriteOutcome.Conflict _ -> CONFLICT;
+            case WriteOutcome.Rejected _ -> REJECTED;
+            case WriteOutcome.Indeterminate _ -> INDETERMINATE;
+            case WriteOutcome.DiskFull _ -> DISK_FULL;
+        };
+    }
+
+    public static RequestOutcome of(ReadOutcome read) {
+        return switch (read) {
+            case ReadOutcome.Value _, ReadOutcome.Several _ -> FOUND;
+            case ReadOutcome.NotFound _ -> NOT_FOUND;
+            case ReadOutcome.Unavailable _ -> UNAVAILABLE;
+        };
     }
 }

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * One of the concurrent values (siblings) of a key.
@@ -27,11 +26,12 @@ public record SiblingValue(
 
     /** Decodes UTF-8; returns null if the bytes are not valid. */
     public static @Nullable String text(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException binary) {
-            return null;
-        }
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        // The replacement character stands for an invalid byte, or for itself.
+        boolean valid =
+                text.indexOf('\uFFFD') < 0
+                        || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
+        return valid ? text : null;
     }
 
     public byte[] bytes() {

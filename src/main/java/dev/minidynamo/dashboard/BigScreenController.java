@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.dashboard.bigscreen.BigScreen;
 import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
@@ -8,7 +9,6 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleService;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.server.config.Settings;

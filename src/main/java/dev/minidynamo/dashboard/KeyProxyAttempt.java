@@ -4,7 +4,11 @@ import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.BulkRequestRunner;
+import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.kv.KeyRequest;
 import dev.minidynamo.server.kv.QueryParameters;
+import dev.minidynamo.store.coordinator.BatchOperation;
 
 import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpFields;
@@ -27,6 +31,9 @@ final class KeyProxyAttempt extends Request.Wrapper {
      * next node, a silent one then costs less than a second more than this timeout.
      */
     private static final long GRACE_MILLIS = 800;
+
+    /** Each step of a list has the whole {@code timeout}. */
+    private static final int STEPS_OF_A_LIST = 3;
 
     /** A value is sent in parts, so that a slow link shows progress and does not seem silent. */
     private static final int PART_BYTES = 64 << 10;
@@ -101,7 +108,13 @@ final class KeyProxyAttempt extends Request.Wrapper {
     }
 
     long maxSilenceMillis() {
-        return QueryParameters.timeoutMillisOf(original.query()) + GRACE_MILLIS;
+        long timeoutMillis = QueryParameters.timeoutMillisOf(original.query());
+        if (KeyController.isBatch(original.method(), original.path(), original.query())) {
+            timeoutMillis += BulkRequestRunner.MAX_WAIT_MILLIS + BatchOperation.MAX_MILLIS;
+        } else if (!KeyRequest.matches(original)) {
+            timeoutMillis *= STEPS_OF_A_LIST;
+        }
+        return timeoutMillis + GRACE_MILLIS;
     }
 
     /** Records that the node may get the request. Must be called before the first byte is sent. */

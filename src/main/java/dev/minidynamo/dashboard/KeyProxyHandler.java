@@ -126,7 +126,8 @@ final class KeyProxyHandler extends ProxyHandler {
                         .with("title", "Read-only");
             }
             access.checkRequestForKeys(original);
-            KeyController.checkMethod(original.method()); // Jetty's client would send put as PUT
+            // Jetty's client would send put as PUT.
+            KeyController.checkMethod(original.method(), original.path(), original.query());
             List<NodeProcessView> candidates = nodes.get();
             if (candidates.isEmpty()) {
                 throw unavailable(null);

@@ -1,11 +1,14 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.client.JsonLineWriter;
+import dev.minidynamo.client.KeyExport;
+import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.ControlFormController.Notice;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.keys.EditedValue;
 import dev.minidynamo.dashboard.keys.KeyPart;
 import dev.minidynamo.dashboard.keys.KeysAddress;
@@ -278,13 +281,14 @@ class KeysPageController {
 
     @GetMapping("/keys/export")
     @Nullable ModelAndView export(HttpServletRequest exportRequest, HttpServletResponse response)
-            throws IOException, InterruptedException {
+            throws IOException {
         KeysAddress address = address();
         String prefix = address.prefix().visible().replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
         attach(response, ("keys " + prefix).strip().replace(' ', '-') + ".jsonl");
         OutputStream file = response.getOutputStream();
+        JsonLineWriter lines = JsonLineWriter.ofExport(file);
         try {
-            keys.export(address.prefix(), line -> write(file, line));
+            keys.export(address.prefix(), line -> write(lines, line));
         } catch (UncheckedIOException cancelled) {
             // The browser no longer reads.
         } catch (KeysException e) {
@@ -293,6 +297,7 @@ class KeysPageController {
                 response.setHeader(HttpHeaders.CONTENT_DISPOSITION, null);
                 return done("../" + address, false, "Nothing was exported. " + e.sentence());
             }
+            file.write(KeyExport.BROKEN_OFF.getBytes(StandardCharsets.US_ASCII));
             file.flush();
             closeConnection(exportRequest);
         }
@@ -308,7 +313,7 @@ class KeysPageController {
                 .close();
     }
 
-    private static void write(OutputStream file, byte[] line) {
+    private static void write(JsonLineWriter file, KeyLine line) {
         try {
             file.write(line);
         } catch (IOException e) {

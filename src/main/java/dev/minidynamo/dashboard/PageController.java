@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
@@ -10,7 +11,6 @@ import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;

@@ -248,6 +248,7 @@ public final class FakeNode implements AutoCloseable {
             return;
         }
         asked.add(e.getRequestMethod() + " " + key);
+        e.getResponseHeaders().set("Dynamo-Replicas", id + "=ack");
         if (refuses) {
             json(e, 503, Map.of("status", 503, "detail", "too few replicas"));
             return;

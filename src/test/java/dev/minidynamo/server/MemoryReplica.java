@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A replica that keeps its cells in memory, for tests of what stands before it. */
 public final class MemoryReplica implements RequestHandler {
@@ -25,6 +26,9 @@ public final class MemoryReplica implements RequestHandler {
 
     /** Answers everything, if set. */
     public volatile @Nullable Reply always;
+
+    /** Returns the answer to a request instead of the replica, or null. */
+    public volatile Function<Request, Reply> override = request -> null;
 
     /** Leaves everything unanswered, if set. */
     public volatile boolean silent;
@@ -40,7 +44,7 @@ public final class MemoryReplica implements RequestHandler {
         if (buggy) {
             throw new StackOverflowError("planted");
         }
-        Reply fixed = always;
+        Reply fixed = always == null ? override.apply(request) : always;
         if (silent) {
             unanswered.incrementAndGet();
         } else {

@@ -97,6 +97,13 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(config, config.ids().getFirst(), options);
     }
 
+    /** Starts a cluster of one node, whose keys with the prefix {@code cart/} keep siblings. */
+    public static TestNode withCarts() {
+        ClusterConfig config =
+                new ClusterConfig("test", cluster(1).nodes(), 16, 1, 1, 1, List.of("cart/"));
+        return new TestNode(config, config.ids().getFirst(), OPTIONS);
+    }
+
     /** A cluster on free ports of this machine. */
     public static ClusterConfig cluster(int nodes) {
         List<ClusterConfig.Member> members = new ArrayList<>();

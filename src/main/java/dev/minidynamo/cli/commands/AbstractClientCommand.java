@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.ClientException;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -52,9 +53,26 @@ abstract class AbstractClientCommand implements Callable<Integer> {
             requireWritten(out());
             return status;
         } catch (CommandException refused) {
-            json(Map.of("problem", Map.of("detail", refused.sentence())));
-            throw refused;
+            throw reported(refused);
+        } catch (ClientException failed) {
+            throw reported(toCommandException(failed));
         }
+    }
+
+    private CommandException reported(CommandException refused) {
+        json(Map.of("problem", Map.of("detail", refused.sentence())));
+        return refused;
+    }
+
+    /** Gives a failure of the client its exit status. */
+    static CommandException toCommandException(ClientException failure) {
+        int status =
+                switch (failure.kind()) {
+                    case INVALID -> CommandException.USAGE;
+                    case FAILED -> FAILED;
+                    case UNREACHABLE -> UNREACHABLE;
+                };
+        return new CommandException(status, failure.sentence());
     }
 
     /**
@@ -105,7 +123,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
      * terminal mixes both outputs, and {@code docker exec -it} may send them to one file.
      */
     final ProgressLine progressLine() {
-        return new ProgressLine(System.err, !json && ProgressLine.isTerminal());
+        return new ProgressLine(System.err, !json && ProgressLine.isErrorTerminal());
     }
 
     final void printError(String text) {

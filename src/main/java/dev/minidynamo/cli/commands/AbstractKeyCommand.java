@@ -1,47 +1,25 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.dashboard.console.EncodedKey;
-
-import org.jspecify.annotations.Nullable;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.NodeClient;
 
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+
+import java.nio.charset.StandardCharsets;
 
 /** A command that reads or writes one key. */
 abstract class AbstractKeyCommand extends AbstractClientCommand {
 
-    @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
+    @Mixin final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
+    @Mixin final ClientOptions.Mode mode = new ClientOptions.Mode();
 
-    @Option(
-            names = "--mode",
-            paramLabel = "MODE",
-            description =
-                    "strict: only the key's own replicas count toward R and W; sloppy: fallbacks"
-                            + " count too (default: the nodes' setting).")
-    private @Nullable String mode;
-
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
-    String key = "";
-
-    final FailoverClient.ServerResponse send(FailoverClient.Call call) {
-        return client.client().send(call);
+    static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /**
-     * Returns the path and the query of the request. The key is a query parameter, because a path
-     * cannot contain every key.
-     */
-    final String path(String parameters) {
-        return FailoverClient.KEY_PATH
-                + EncodedKey.encode(key)
-                + parameters
-                + parameter("mode", mode);
-    }
-
-    /** Returns a query parameter, or an empty text if its flag was not given. */
-    static String parameter(String name, @Nullable String value) {
-        return value == null ? "" : "&" + name + "=" + EncodedKey.encode(value);
+    final FailoverClient.ServerResponse send(KeyLine line, KeyQuery query) {
+        return FailoverClient.ServerResponse.of(client.client().send(line, mode.addTo(query)));
     }
 
     /** Reports the result of a write, and returns the exit status. */
@@ -49,7 +27,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         if (!response.ok()) {
             return reportRefusal(response);
         }
-        String replicas = response.header(FailoverClient.REPLICAS);
+        String replicas = response.header(NodeClient.REPLICAS_HEADER);
         json(
                 newJsonObject()
                         .put("outcome", verb)

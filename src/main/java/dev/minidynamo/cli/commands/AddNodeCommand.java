@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -124,7 +124,7 @@ final class AddNodeCommand extends AbstractRingCommand {
                 new NodeClient.Body(
                         "application/json", JsonMapper.shared().writeValueAsBytes(node));
         String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
-        return client.send(new FailoverClient.Call("POST", path, body, null));
+        return client.send(new FailoverClient.Call("POST", path, body));
     }
 
     /** Returns the given name, or else asks the node at {@code nodeAddress} for its name. */

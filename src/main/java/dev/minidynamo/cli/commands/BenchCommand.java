@@ -4,8 +4,9 @@ import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.ComparisonRatios;
 import dev.minidynamo.cli.bench.LoadRun;
-import dev.minidynamo.client.KeyLister;
-import dev.minidynamo.client.OrderedExecutor;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyDeletion;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.server.config.CommandException;
 
 import picocli.CommandLine.Command;
@@ -58,8 +59,6 @@ public final class BenchCommand extends AbstractClientCommand {
     @Option(names = "--remove", description = "Delete the keys of earlier runs, without measuring.")
     private boolean remove;
 
-    private long removed;
-
     @Option(
             names = "--peer",
             split = ",",
@@ -83,7 +82,7 @@ public final class BenchCommand extends AbstractClientCommand {
     int run() throws InterruptedException {
         checkOptions();
         if (remove) {
-            return remove(client.client());
+            return remove(client.patientClient());
         }
         int status = measure();
         printError("the keys stay for runs with --no-load; delete them with bench --remove.");
@@ -114,23 +113,17 @@ public final class BenchCommand extends AbstractClientCommand {
         return failed ? FAILED : OK;
     }
 
-    private int remove(FailoverClient nodes) throws InterruptedException {
-        ProgressLine progress = progressLine();
-        try (OrderedExecutor<FailoverClient.ServerResponse> deletes =
-                new OrderedExecutor<>(done -> progress.keys(++removed))) {
-            KeyLister.forEach(
-                    nodes,
-                    LoadRun.KEY_PREFIX,
-                    key -> {
-                        if (LoadRun.KEY.matcher(key).matches()) {
-                            FailoverClient.Call delete =
-                                    FailoverClient.Call.of("DELETE", FailoverClient.KEY_PATH + key);
-                            deletes.submit(key, () -> nodes.sendWithRetries(delete));
-                        }
-                    });
-            deletes.finish();
+    private int remove(KeyClient nodes) {
+        long removed;
+        try (ProgressLine progress = progressLine()) {
+            removed =
+                    new KeyDeletion(nodes, KeyQuery.NONE)
+                            .delete(
+                                    AbstractKeyCommand.utf8(LoadRun.KEY_PREFIX),
+                                    entry -> LoadRun.KEY.matcher(entry.keyEncoded()).matches(),
+                                    keys -> progress.keys(keys, "deleted"))
+                            .deleted();
         }
-        progress.clear();
         json(Map.of("removed", removed));
         printLine("keys deleted: " + removed + ".");
         return OK;

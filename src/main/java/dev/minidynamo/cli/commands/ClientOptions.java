@@ -1,5 +1,8 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyQuery;
+
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
@@ -16,6 +19,9 @@ class ClientOptions {
 
     /** The timeout of requests to which the flag {@code --timeout} does not apply. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** A second apart, these take about half a minute. */
+    private static final int MAX_ATTEMPTS = 30;
 
     /** The default address of the dashboard, for the commands that need one. */
     static final String DASHBOARD = "${env:MINI_DYNAMO_DASHBOARD:-http://localhost:8080}";
@@ -50,8 +56,29 @@ class ClientOptions {
             return orVariable(given, "DYNAMO_API_TOKEN");
         }
 
-        FailoverClient client() {
-            return new FailoverClient(urls, timeout, token());
+        KeyClient client() {
+            return new FailoverClient(urls, timeout, token()).forKeys(1);
+        }
+
+        /** Returns a client for many keys, which outlasts the restart of a node. */
+        KeyClient patientClient() {
+            return new FailoverClient(urls, timeout, token()).forKeys(MAX_ATTEMPTS);
+        }
+    }
+
+    /** The flag {@code --mode}. */
+    static final class Mode {
+
+        @Option(
+                names = "--mode",
+                paramLabel = "MODE",
+                description =
+                        "strict: only the key's own replicas count toward R and W; sloppy:"
+                                + " fallbacks count too (default: the nodes' setting).")
+        private @Nullable String mode;
+
+        KeyQuery addTo(KeyQuery query) {
+            return query.mode(mode);
         }
     }
 

@@ -1,12 +1,27 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.KeyDeletion;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.server.config.CommandException;
+
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code delete KEY}: deletes a key. */
-@Command(name = "delete", description = "Deletes a key. Succeeds even if the key does not exist.")
+import java.io.Console;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** {@code delete KEY}: deletes a key. {@code delete --prefix=TEXT}: deletes many. */
+@Command(
+        name = "delete",
+        description =
+                "Deletes a key, and succeeds even if it does not exist. With --prefix or --all,"
+                        + " says how many keys it will delete, and asks.")
 public final class DeleteCommand extends AbstractKeyCommand {
 
     @Option(
@@ -23,10 +38,82 @@ public final class DeleteCommand extends AbstractKeyCommand {
                             + " were read.")
     private @Nullable String context;
 
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Delete all keys that begin with this text, instead of KEY.")
+    private @Nullable String prefix;
+
+    @Option(names = "--all", description = "Delete all keys, instead of KEY.")
+    private boolean all;
+
+    @Option(names = "--yes", description = "Do not ask before deleting many keys.")
+    private boolean yes;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "The key.")
+    private @Nullable String key;
+
     @Override
     int run() {
-        String path = path(parameter("w", w));
-        FailoverClient.Call call = new FailoverClient.Call("DELETE", path, null, context);
-        return reportWrite(send(call), "deleted");
+        if (Stream.of(key != null, prefix != null, all).filter(given -> given).count() != 1) {
+            throw new CommandException("delete needs one of KEY, --prefix=TEXT and --all.");
+        }
+        if (key != null) {
+            KeyLine delete = KeyLine.delete(utf8(key)).replacing(context);
+            return reportWrite(send(delete, KeyQuery.NONE.w(w)), "deleted");
+        }
+        if (context != null) {
+            throw new CommandException("--context belongs to one KEY.");
+        }
+        if ("".equals(prefix)) { // probably a variable that is not set
+            throw new CommandException("the prefix is empty; to delete all keys, use --all.");
+        }
+        return deleteMany(Objects.requireNonNullElse(prefix, ""));
+    }
+
+    private int deleteMany(String beginning) {
+        KeyDeletion deletion =
+                new KeyDeletion(client.patientClient(), mode.addTo(KeyQuery.NONE.w(w)));
+        try (ProgressLine progress = progressLine()) {
+            KeyDeletion.Count count =
+                    deletion.count(utf8(beginning), keys -> progress.keys(keys, "counted"));
+            progress.clear();
+            if (count.keys() > 0 && !yes && !confirm(count.keys(), beginning)) {
+                throw new CommandException(FAILED, "nothing was deleted.");
+            }
+            KeyDeletion.Result result =
+                    deletion.delete(
+                            utf8(beginning),
+                            count.selection(),
+                            keys ->
+                                    progress.bar(
+                                            keys / (double) Math.max(1, count.keys()),
+                                            keys + " of " + count.keys() + " keys deleted"));
+            progress.clear();
+            json(Map.of("deleted", result.deleted(), "kept", result.kept()));
+            if (result.kept() > 0) {
+                printLine(
+                        "keys that were written after the count, and are kept: "
+                                + result.kept()
+                                + ".");
+            }
+            printLine("keys deleted: " + result.deleted() + ".");
+            return OK;
+        }
+    }
+
+    private static boolean confirm(long keys, String beginning) {
+        String which =
+                (keys == 1 ? "1 key" : keys + " keys")
+                        + (beginning.isEmpty()
+                                ? ""
+                                : " with the prefix \"" + TerminalText.escape(beginning) + "\"");
+        Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            throw new CommandException(
+                    "this would delete " + which + ". There is no terminal to ask, so add --yes.");
+        }
+        String answer = console.readLine("Delete %s? [y/N] ", which);
+        return answer != null && answer.strip().matches("(?i)y|yes");
     }
 }

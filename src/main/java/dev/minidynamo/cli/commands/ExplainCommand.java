@@ -1,6 +1,10 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 import tools.jackson.databind.JsonNode;
 
@@ -17,10 +21,13 @@ public final class ExplainCommand extends AbstractKeyCommand {
 
     private static final String INDENT = "  ";
 
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+    private String key = "";
+
     @Override
     int run() {
         FailoverClient.ServerResponse answer =
-                send(FailoverClient.Call.of("GET", path("&explain=true")));
+                send(KeyLine.get(utf8(key)), KeyQuery.NONE.explained());
         JsonNode response = answer.json();
         if (!response.has("replicas")) {
             return reportRefusal(answer);

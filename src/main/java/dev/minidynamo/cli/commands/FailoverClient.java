@@ -1,7 +1,11 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.ClusterReader;
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.Failover;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.Server;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DurationParser;
 
@@ -16,36 +20,17 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 
-/** Sends each request of a command to the first of its servers that can be reached. */
-final class FailoverClient implements ClusterReader {
-
-    /** The URL path and query of a request for a key, up to the percent-encoded key. */
-    static final String KEY_PATH = "/kv?key=";
-
-    /** The response header that lists what each replica did. */
-    static final String REPLICAS = "Dynamo-Replicas";
-
-    static final int MULTIPLE_CHOICES = 300;
+/**
+ * Sends each request of a command to the first of its servers that can be reached. Requests for
+ * keys go through the {@link KeyClient} of {@link #forKeys}.
+ */
+final class FailoverClient {
 
     static final int NOT_FOUND = 404;
 
-    private static final int CONFLICT = 409;
-    private static final int UNAVAILABLE = 503;
-
-    /** The statuses of requests that would fail again if they were repeated. */
-    private static final Set<Integer> USAGE_ERROR_STATUSES = Set.of(400, 413, 414);
-
     /** About five lines of a terminal. */
     private static final int MAX_SHOWN_LENGTH = 400;
-
-    /** With the delay below, this outlasts the restart of a node. */
-    private static final int MAX_ATTEMPTS = 30;
-
-    /** Gives an overloaded or starting node time to recover. */
-    private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final NodeClient http;
     private final List<String> urls = new ArrayList<>();
@@ -70,34 +55,24 @@ final class FailoverClient implements ClusterReader {
         return url.substring(0, url.indexOf("://") + 3) + address;
     }
 
+    /** Returns a client that sends each request up to {@code maxAttempts} times. */
+    KeyClient forKeys(int maxAttempts) {
+        return new KeyClient(http, this::servers, timeout, maxAttempts);
+    }
+
+    private List<Server> servers() {
+        return urls.stream().map(url -> new Server(url, url)).toList();
+    }
+
     /**
      * A request.
      *
-     * @param body the body of a PUT or POST, or null
-     * @param context the context that a read returned, or null; the write replaces the values that
-     *     were read
+     * @param body the body of a POST, or null
      */
-    record Call(
-            String method, String path, NodeClient.@Nullable Body body, @Nullable String context) {
+    record Call(String method, String path, NodeClient.@Nullable Body body) {
 
         static Call of(String method, String path) {
-            return new Call(method, path, null, null);
-        }
-
-        /** Creates a write; without a content type, the node uses its default. */
-        static Call put(
-                String path, byte[] value, @Nullable String type, @Nullable String context) {
-            String contentType = Objects.requireNonNullElse(type, "");
-            return new Call("PUT", path, new NodeClient.Body(contentType, value), context);
-        }
-
-        /**
-         * Returns a copy of this write with the context of a read, so that the write replaces the
-         * values that were read. The context is null if the read returned none, for example because
-         * the key does not keep siblings.
-         */
-        Call replacing(@Nullable String read) {
-            return new Call(method, path, body, read);
+            return new Call(method, path, null);
         }
 
         boolean forDashboard() {
@@ -110,14 +85,10 @@ final class FailoverClient implements ClusterReader {
     }
 
     /** The answer of one of the servers. */
-    record ServerResponse(String url, NodeClient.Response http) implements ClusterReader.Answer {
+    record ServerResponse(String url, NodeClient.Response http) {
 
-        @Override
-        public CommandException failure() {
-            return ok() || status() == MULTIPLE_CHOICES || status() == NOT_FOUND
-                    ? new CommandException(
-                            AbstractClientCommand.UNREACHABLE, url + " is not a Mini Dynamo node.")
-                    : refusal();
+        static ServerResponse of(ServerAnswer answer) {
+            return new ServerResponse(answer.server().name(), answer.http());
         }
 
         int status() {
@@ -151,26 +122,12 @@ final class FailoverClient implements ClusterReader {
          * Converts an error answer into an exception with its reason and the command's exit status.
          */
         CommandException refusal() {
-            JsonNode problem = json();
-            String title = problem.path("title").asString(scalar(problem));
-            String detail = problem.path("detail").asString("");
-            String reason = detail.isEmpty() ? title : detail;
-            return new CommandException(
-                    USAGE_ERROR_STATUSES.contains(status())
-                            ? CommandException.USAGE
-                            : AbstractClientCommand.FAILED,
-                    status() == CONFLICT
-                            ? reason.replaceFirst("[^.]$", "$0.")
-                            : url + " answered " + status() + ": " + reason);
+            return AbstractClientCommand.toCommandException(
+                    new ServerAnswer(new Server(url, url), http, false).refusal());
         }
 
         /** Says why this kind of server cannot answer the request; returns null if it can. */
         @Nullable String wrongServerFor(Call call) {
-            if (call.path().startsWith(KEY_PATH)) {
-                return isOfNode()
-                        ? null
-                        : "status " + status() + ", but this is not a Mini Dynamo node";
-            }
             if (call.forDashboard() && status() == NOT_FOUND && !isOfDashboard()) {
                 return "this is no dashboard; the command needs its address, such as"
                         + " localhost:8080";
@@ -187,16 +144,6 @@ final class FailoverClient implements ClusterReader {
             String policy = header("Content-Security-Policy");
             return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
         }
-
-        /** Whether the answer about a key comes from a node, and not from some other web server. */
-        private boolean isOfNode() {
-            if (header(REPLICAS) != null) {
-                return true;
-            }
-            JsonNode response = json();
-            boolean settled = ok() || status() == NOT_FOUND;
-            return response.has("replicas") || (!settled && response.has("detail"));
-        }
     }
 
     List<String> urls() {
@@ -209,68 +156,30 @@ final class FailoverClient implements ClusterReader {
 
     /** Sends the request to the servers in turn, until one gives a valid answer. */
     ServerResponse send(Call call) {
-        List<String> reasons = new ArrayList<>();
-        for (String url : urls) {
-            try {
-                ServerResponse answer = sendTo(url, call);
-                String mismatch = answer.wrongServerFor(call);
-                if (mismatch == null) {
-                    return answer;
-                }
-                reasons.add(url + " (" + mismatch + ")");
-            } catch (IOException e) {
-                String message = e.getMessage();
-                reasons.add(url + " (" + (message == null ? "no connection" : message) + ")");
-            }
-        }
         String summary = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
-        throw new CommandException(
-                AbstractClientCommand.UNREACHABLE,
-                summary + ": " + String.join(", ", reasons) + ".");
-    }
-
-    /**
-     * Sends a request like {@link #send}. While the answer has the status 503 (unavailable),
-     * repeats the request every second, for about half a minute. Fails if the last answer is an
-     * error other than 404.
-     */
-    ServerResponse sendWithRetries(Call call) throws InterruptedException {
-        ServerResponse answer = sendWhileUnavailable(call);
-        if (!answer.ok() && answer.status() != MULTIPLE_CHOICES && answer.status() != NOT_FOUND) {
-            throw answer.refusal();
+        try {
+            return Failover.firstAnswer(
+                    servers(), server -> sendToRightKind(server, call), summary);
+        } catch (ClientException noAnswer) {
+            throw AbstractClientCommand.toCommandException(noAnswer);
         }
-        return answer;
     }
 
-    @Override
-    public ServerResponse read(String path) throws InterruptedException {
-        return sendWhileUnavailable(Call.of("GET", path));
-    }
-
-    private ServerResponse sendWhileUnavailable(Call call) throws InterruptedException {
-        ServerResponse answer = send(call);
-        Call next = call;
-        for (int i = 1; i < MAX_ATTEMPTS && answer.status() == UNAVAILABLE; i++) {
-            Thread.sleep(RETRY_DELAY_MILLIS);
-            // Some replicas may have stored a write that failed. With this context, all later
-            // attempts replace that write instead of adding a second value.
-            String context = answer.header(NodeClient.CONTEXT_HEADER);
-            next = context == null ? next : next.replacing(context);
-            answer = send(next);
+    private ServerResponse sendToRightKind(Server server, Call call) throws IOException {
+        ServerResponse answer = sendTo(server.address(), call);
+        String mismatch = answer.wrongServerFor(call);
+        if (mismatch != null) {
+            throw new IOException(mismatch);
         }
         return answer;
     }
 
     ServerResponse sendTo(String url, Call call) throws IOException {
-        String context = Objects.requireNonNullElse(call.context(), "");
         try {
             return new ServerResponse(
-                    url, http.send(call.method(), url, call.path(), call.body(), context, timeout));
-        } catch (IllegalArgumentException header) {
-            throw new CommandException(
-                    "the given value is not valid in the header "
-                            + header.getMessage()
-                            + "; use printable ASCII.");
+                    url, http.send(call.method(), url, call.path(), call.body(), timeout));
+        } catch (ClientException header) {
+            throw AbstractClientCommand.toCommandException(header);
         }
     }
 

@@ -1,16 +1,20 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.Map;
 
 /** {@code get KEY}: prints the value of a key. */
@@ -28,10 +32,12 @@ public final class GetCommand extends AbstractKeyCommand {
             description = "The number of replicas that must answer.")
     private @Nullable String r;
 
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+    private String key = "";
+
     @Override
     int run() throws IOException {
-        FailoverClient.ServerResponse response =
-                send(FailoverClient.Call.of("GET", path(parameter("r", r))));
+        FailoverClient.ServerResponse response = send(KeyLine.get(utf8(key)), KeyQuery.NONE.r(r));
         if (response.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
@@ -39,7 +45,7 @@ public final class GetCommand extends AbstractKeyCommand {
             }
             return FAILED;
         }
-        if (response.status() == FailoverClient.MULTIPLE_CHOICES) {
+        if (response.status() == HttpURLConnection.HTTP_MULT_CHOICE) {
             return printSiblings(response);
         }
         if (!response.ok()) {
@@ -78,7 +84,7 @@ public final class GetCommand extends AbstractKeyCommand {
                         .put("version", response.header("ETag"))
                         .put("contentType", response.header("Content-Type"))
                         .put("consistency", response.header("Dynamo-Consistency"))
-                        .put("replicas", response.header(FailoverClient.REPLICAS));
+                        .put("replicas", response.header(NodeClient.REPLICAS_HEADER));
         String context = response.header(NodeClient.CONTEXT_HEADER);
         return (context == null ? result : result.put("context", context))
                 .put("valueBase64", response.bytes());

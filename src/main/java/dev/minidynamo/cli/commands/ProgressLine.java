@@ -3,13 +3,16 @@ package dev.minidynamo.cli.commands;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 
 /**
  * A progress line on the terminal. Prints nothing if there is no terminal, so that files and pipes
  * receive only the results.
  */
-final class ProgressLine {
+final class ProgressLine implements AutoCloseable {
 
     private static final String CLEAR = "\r\u001b[K";
 
@@ -37,17 +40,34 @@ final class ProgressLine {
         return console != null && console.isTerminal();
     }
 
+    /** Whether the standard error is a terminal, even if the input or the output is not. */
+    static boolean isErrorTerminal() {
+        return isTerminal() || isTerminalDevice("/dev/stderr");
+    }
+
+    /** Whether progress can be shown beside results that go to the standard output. */
+    static boolean fitsBesideOutput() {
+        return isErrorTerminal() && !isTerminal() && !isTerminalDevice("/dev/stdout");
+    }
+
+    /** Java can only tell whether input and output both are a terminal. Linux tells more. */
+    private static boolean isTerminalDevice(String stream) {
+        try {
+            return Path.of(stream).toRealPath().toString().matches("/dev/(pts/|tty).*");
+        } catch (IOException | InvalidPathException otherwise) {
+            return false;
+        }
+    }
+
     /** Replaces the line with a progress bar and a text; {@code done} is from 0 to 1. */
     void bar(double done, String text) {
         int full = (int) (Math.clamp(done, 0, 1) * WIDTH);
         text("[" + "#".repeat(full) + ".".repeat(WIDTH - full) + "] " + text);
     }
 
-    /** Replaces the line with the number of finished keys, after every thousandth key. */
-    void keys(long done) {
-        if (done % 1000 == 0) {
-            text(done + " keys");
-        }
+    /** Replaces the line with a number of keys, and what has been done with them. */
+    void keys(long count, String verb) {
+        text(count + " keys " + verb);
     }
 
     void text(String text) {
@@ -59,5 +79,10 @@ final class ProgressLine {
 
     void clear() {
         text("");
+    }
+
+    @Override
+    public void close() {
+        clear();
     }
 }

@@ -1,5 +1,8 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -18,9 +21,6 @@ import java.nio.charset.StandardCharsets;
                 "Stores a value. Without VALUE, or with \"-\", reads the value from the standard"
                         + " input.")
 public final class PutCommand extends AbstractKeyCommand {
-
-    /** The largest value, in bytes, that a node can be configured to accept. */
-    private static final int MAX_VALUE_BYTES = 7 << 20;
 
     @Option(
             names = "--w",
@@ -49,14 +49,16 @@ public final class PutCommand extends AbstractKeyCommand {
                             + " read.")
     private @Nullable String context;
 
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
+    private String key = "";
+
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value.")
     private @Nullable String value;
 
     @Override
     int run() {
-        String path = path(parameter("w", w) + parameter("ttl", ttl));
-        FailoverClient.Call call = FailoverClient.Call.put(path, body(), contentType, context);
-        return reportWrite(send(call), "stored");
+        KeyLine put = KeyLine.put(utf8(key), body(), contentType).replacing(context);
+        return reportWrite(send(put, KeyQuery.NONE.w(w).ttl(ttl)), "stored");
     }
 
     private byte[] body() {
@@ -64,8 +66,8 @@ public final class PutCommand extends AbstractKeyCommand {
             return value.getBytes(StandardCharsets.UTF_8);
         }
         try {
-            byte[] bytes = System.in.readNBytes(MAX_VALUE_BYTES + 1);
-            if (bytes.length <= MAX_VALUE_BYTES) {
+            byte[] bytes = System.in.readNBytes(KeyLimits.MAX_VALUE_BYTES + 1);
+            if (bytes.length <= KeyLimits.MAX_VALUE_BYTES) {
                 return bytes;
             }
         } catch (IOException e) {
@@ -73,7 +75,7 @@ public final class PutCommand extends AbstractKeyCommand {
         }
         throw reportRefusal(
                 "is longer than "
-                        + MAX_VALUE_BYTES
+                        + KeyLimits.MAX_VALUE_BYTES
                         + " bytes, the greatest size that a node accepts");
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.client.EncodedKey;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -6,6 +6,7 @@ import dev.minidynamo.cli.commands.ExplainCommand;
 import dev.minidynamo.cli.commands.ExportCommand;
 import dev.minidynamo.cli.commands.GetCommand;
 import dev.minidynamo.cli.commands.ImportCommand;
+import dev.minidynamo.cli.commands.ListCommand;
 import dev.minidynamo.cli.commands.NodesCommand;
 import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
@@ -61,6 +62,7 @@ import java.util.stream.Stream;
             GetCommand.class,
             DeleteCommand.class,
             ExplainCommand.class,
+            ListCommand.class,
             ExportCommand.class,
             ImportCommand.class,
             StatusCommand.class,

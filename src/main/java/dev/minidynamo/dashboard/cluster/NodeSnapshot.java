@@ -1,7 +1,9 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.store.model.NodeId;
 
@@ -65,5 +67,10 @@ public record NodeSnapshot(
     /** Whether the node serves reads, which need no space on the disk. */
     public boolean reads() {
         return healthy() || condition == NodeCondition.DISK_FULL;
+    }
+
+    /** Returns the node as a {@link KeyClient} needs it. */
+    public Server server() {
+        return new Server(id(), view.address());
     }
 }

@@ -1,12 +1,13 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
-
-import org.jspecify.annotations.Nullable;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Locale;
 
 /**
  * A request that a user enters in the console of the page. R, W and the mode are not checked here,
@@ -53,12 +54,24 @@ public record ConsoleForm(
                 operation, node, key, value, format, r, w, mode, read, kept, valueRequired);
     }
 
-    String method() {
-        return operation.toUpperCase(Locale.ROOT);
+    /** Returns the request; throws {@link IllegalArgumentException} if a field is not valid. */
+    KeyLine request() {
+        if (reads()) {
+            return KeyLine.get(key.bytes());
+        }
+        if (deletes()) {
+            return KeyLine.delete(key.bytes()).replacing(context);
+        }
+        if (!puts()) {
+            throw new IllegalArgumentException("The operation must be get, put or delete.");
+        }
+        long expiry = kept.expiry(System.currentTimeMillis());
+        return KeyLine.put(key.bytes(), new ValueToWrite(bytes(), contentType(), 0, expiry))
+                .replacing(context);
     }
 
-    NodeClient.@Nullable Body body() {
-        return puts() ? new NodeClient.Body(contentType(), bytes()) : null;
+    KeyQuery query() {
+        return (reads() ? KeyQuery.NONE.r(r) : KeyQuery.NONE.w(w)).mode(mode);
     }
 
     private String contentType() {
@@ -74,12 +87,6 @@ public record ConsoleForm(
         return format.parse(value, contentType());
     }
 
-    String path() {
-        String quorum = reads() ? "&r=" + EncodedKey.encode(r) : "&w=" + EncodedKey.encode(w);
-        String ttl = puts() ? kept.ttlParameter(System.currentTimeMillis()) : "";
-        return "/kv?key=" + key.encoded() + quorum + "&mode=" + EncodedKey.encode(mode) + ttl;
-    }
-
     /**
      * Returns the request as a curl command. If {@code withToken}, the command sends the API token
      * from the environment variable {@code DYNAMO_API_TOKEN}.
@@ -89,7 +96,7 @@ public record ConsoleForm(
         if (!reads() && !context.isEmpty()) {
             curl += "-H " + quoted(NodeClient.CONTEXT_HEADER + ": " + context) + " ";
         }
-        String url = quoted(server + path());
+        String url = quoted(server + query().pathOf(request()));
         if (!puts()) {
             return curl + (reads() ? "" : "-X DELETE ") + url;
         }

@@ -1,10 +1,15 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.Server;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.Status;
@@ -14,6 +19,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.stereotype.Service;
+import org.springframework.util.StringUtils;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -69,18 +75,19 @@ public class ConsoleService {
     public ConsoleResult run(ConsoleForm form) {
         String curl = "";
         try {
-            String address = address(form.node());
-            NodeClient.Body body = form.body();
+            Server node = new Server(form.node(), address(form.node()));
+            KeyLine request = form.request();
             curl = form.curl(url(form.node()), http.hasApiToken());
-            String path = form.path() + "&explain=true";
-            String context = form.reads() ? "" : form.context();
-            Response response =
-                    http.send(form.method(), address, path, body, context, REQUEST_TIMEOUT);
-            return ConsoleResult.of(form, response, curl, poller.snapshot());
+            ServerAnswer answer =
+                    KeyClient.ofNode(http, node, REQUEST_TIMEOUT)
+                            .send(request, form.query().explained());
+            return ConsoleResult.of(form, answer.http(), curl, poller.snapshot());
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
-        } catch (IOException e) {
-            return ConsoleResult.refused(silence(form.node()), curl);
+        } catch (ClientException e) {
+            return e.kind() == ClientException.Kind.INVALID
+                    ? ConsoleResult.refused(StringUtils.capitalize(e.sentence()), "")
+                    : ConsoleResult.refused(silence(form.node()), curl);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
+import dev.minidynamo.store.model.Cell;
 
 import java.util.Objects;
 
@@ -29,15 +30,15 @@ public record KeptMetadata(String type, long expiresAtMillis) {
                 Objects.requireNonNullElse(read.expiresAtMillis(), 0L));
     }
 
-    /** Returns the parameter {@code ttl} for a write at this time, or an empty text. */
-    String ttlParameter(long nowMillis) {
+    /** Returns the expiry for a write at this time, or {@link Cell#NEVER}. */
+    long expiry(long nowMillis) {
         if (expiresAtMillis == 0) {
-            return "";
+            return Cell.NEVER;
         }
         if (expiresAtMillis <= nowMillis) {
             throw new IllegalArgumentException(
                     "The time of expiry has passed, so Put cannot keep it. Nothing was stored.");
         }
-        return "&ttl=" + Math.max(1, Math.round((expiresAtMillis - nowMillis) / 1000.0));
+        return expiresAtMillis;
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.client.KeyLimits;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.store.model.Cell;
@@ -22,9 +23,6 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
 
     private static final String TEXT_TYPE = "text/plain; charset=utf-8";
 
-    /** The longest time to live that a node accepts. */
-    private static final long MAX_SECONDS = Duration.ofDays(10 * 365).toSeconds();
-
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
     private static final Pattern AFTER_LINE = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
 
@@ -40,7 +38,7 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
         if (type.isEmpty()) {
             type = file == null ? TEXT_TYPE : file.contentType();
         }
-        if (!type.matches("[ -~]{1,255}")) {
+        if (type.isEmpty() || !KeyLimits.isContentType(type)) {
             throw new KeysException(
                     "The type must have at most 255 characters of printable ASCII.");
         }
@@ -124,7 +122,7 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
 
     private static long after(String typed, long nowMillis) {
         long seconds = typed.matches("\\d{1,18}") ? Long.parseLong(typed) : 0;
-        if (seconds < 1 || seconds > MAX_SECONDS) {
+        if (seconds < 1 || seconds > KeyLimits.MAX_TTL_SECONDS) {
             throw new KeysException("The time until expiry must be from 1 second to ten years.");
         }
         return nowMillis + Duration.ofSeconds(seconds).toMillis();

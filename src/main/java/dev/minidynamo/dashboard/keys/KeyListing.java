@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.keys;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.KeyPage;
-import dev.minidynamo.dashboard.console.EncodedKey;
 
 import org.jspecify.annotations.Nullable;
 

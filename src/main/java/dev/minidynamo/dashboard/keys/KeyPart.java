@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.client.EncodedKey;
 
 import java.net.URLDecoder;
 import java.util.ArrayList;

@@ -1,36 +1,36 @@
 package dev.minidynamo.dashboard.keys;
 
-import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
-import dev.minidynamo.client.ClusterReader;
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyExport;
+import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.copies.CopyPoller;
-import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Sends the requests of the page Keys to the nodes. The methods throw a {@link KeysException} if no
@@ -42,7 +42,7 @@ public class KeysService {
     /** About one screen. */
     static final int KEYS_PER_PAGE = 25;
 
-    /** Each export has its own threads, and holds up to 32 values in memory. */
+    /** Each export holds a page or two of values in memory. */
     static final int MAX_EXPORTS = 2;
 
     /** With a second between them, these outlast a short overload. */
@@ -53,22 +53,6 @@ public class KeysService {
 
     /** Short, because the page can do without the copies of a node. */
     private static final Duration COPIES_TIMEOUT = Duration.ofSeconds(2);
-
-    private record Answer(String node, Response http) implements ClusterReader.Answer {
-
-        @Override
-        public KeysException failure() {
-            return new KeysException(http.refusal(node).replaceFirst("[^.]$", "$0."));
-        }
-
-        <T> T as(Class<T> type) {
-            T body = http.as(type);
-            if (body == null) {
-                throw failure();
-            }
-            return body;
-        }
-    }
 
     private record MultipleChoices(List<SiblingValue> values) {}
 
@@ -85,92 +69,75 @@ public class KeysService {
     }
 
     public KeyListing list(EncodedKey prefix, String cursor) {
-        String path =
-                "/kv?limit="
-                        + KEYS_PER_PAGE
-                        + "&prefix="
-                        + prefix.encoded()
-                        + "&cursor="
-                        + EncodedKey.encode(cursor);
-        Answer answer = get(path);
+        KeyQuery query = KeyQuery.NONE.withoutRepair();
+        ServerAnswer answer =
+                ask(nodes -> nodes.list(prefix.bytes(), cursor, KEYS_PER_PAGE, query));
         String caveat = "";
-        if (answer.http.status() == HTTP_UNAVAILABLE) {
-            answer = get(path + "&r=1");
+        if (answer.status() == HTTP_UNAVAILABLE) {
+            answer = ask(nodes -> nodes.list(prefix.bytes(), cursor, KEYS_PER_PAGE, query.r("1")));
             caveat = BELOW_QUORUM;
         }
-        if (!answer.http.ok()) {
-            throw answer.failure();
+        if (!answer.http().ok()) {
+            throw failure(answer);
         }
-        return KeyListing.of(answer.as(KeyPage.class), prefix, caveat);
+        return KeyListing.of(parse(answer, KeyPage.class), prefix, caveat);
     }
 
     /** Reads a key without repairing it. */
     public StoredKey read(EncodedKey key) {
-        String path = pathOf(key) + "&repair=false";
-        Answer answer = get(path);
+        KeyLine get = KeyLine.get(key.bytes());
+        KeyQuery query = KeyQuery.NONE.withoutRepair();
+        ServerAnswer answer = ask(nodes -> nodes.send(get, query));
         String caveat = "";
-        if (answer.http.status() == HTTP_BAD_REQUEST) {
-            path = pathOf(key);
-            caveat = answer.node + " has an older version, whose reads repair copies.";
-            answer = get(path);
+        if (answer.status() == HTTP_UNAVAILABLE) {
+            answer = ask(nodes -> nodes.send(get, query.r("1")));
+            caveat = BELOW_QUORUM;
         }
-        if (answer.http.status() == HTTP_UNAVAILABLE) {
-            answer = get(path + "&r=1");
-            caveat = (caveat + " " + BELOW_QUORUM).strip();
+        String node = answer.server().name();
+        if (answer.inOlderForm()) {
+            caveat = (node + " has an older version, whose reads repair copies. " + caveat).strip();
         }
         List<StoredValue> values =
-                switch (answer.http.status()) {
-                    case HTTP_OK -> List.of(StoredValue.of(answer.http));
+                switch (answer.status()) {
+                    case HTTP_OK -> List.of(StoredValue.of(answer.http()));
                     case HTTP_MULT_CHOICE ->
-                            answer.as(MultipleChoices.class).values.stream()
+                            parse(answer, MultipleChoices.class).values.stream()
                                     .map(StoredValue::of)
                                     .toList();
                     case HTTP_NOT_FOUND -> List.of();
-                    default -> throw answer.failure();
+                    default -> throw failure(answer);
                 };
-        String context =
-                Objects.requireNonNullElse(answer.http.header(NodeClient.CONTEXT_HEADER), "");
-        return new StoredKey(key, answer.node, values, context, caveat);
+        return new StoredKey(key, node, values, answer.context(), caveat);
     }
 
     /** Replaces the values of a read. */
     public void write(StoredKey read, EditedValue value) {
-        Body body = new Body(value.type(), value.bytes());
-        long expiresAt = value.expiresAtMillis();
-        Answer answer =
-                change("PUT", read, expiresAt == Cell.NEVER ? "" : "&expires=" + expiresAt, body);
-        if (answer.http.status() == HTTP_BAD_REQUEST && expiresAt != Cell.NEVER) {
-            // Nodes of older releases take only a time to live, in whole seconds.
-            long seconds = Math.max(1, Math.round((expiresAt - System.currentTimeMillis()) / 1e3));
-            answer = change("PUT", read, "&ttl=" + seconds, body);
-        }
-        if (!answer.http.ok()) {
-            throw answer.failure();
-        }
+        ValueToWrite stored =
+                new ValueToWrite(value.bytes(), value.type(), 0, value.expiresAtMillis());
+        change(read, KeyLine.put(read.key().bytes(), stored));
     }
 
     /** Deletes the values of a read. */
     public void delete(StoredKey read) {
-        Answer answer = change("DELETE", read, "", null);
-        if (!answer.http.ok()) {
-            throw answer.failure();
-        }
+        change(read, KeyLine.delete(read.key().bytes()));
     }
 
-    private Answer change(String method, StoredKey read, String parameters, @Nullable Body body) {
-        String node = read.node();
-        String address =
+    private void change(StoredKey read, KeyLine write) {
+        String id = read.node();
+        NodeSnapshot node =
                 poller.snapshot()
-                        .node(node)
-                        .orElseThrow(() -> new KeysException(node + " has left the cluster."))
-                        .view()
-                        .address();
-        String path = pathOf(read.key()) + parameters;
+                        .node(id)
+                        .orElseThrow(() -> new KeysException(id + " has left the cluster."));
+        ServerAnswer answer;
         try {
-            return new Answer(
-                    node, http.send(method, address, path, body, read.context(), REQUEST_TIMEOUT));
-        } catch (IOException e) {
-            throw new KeysException(node + " did not answer. The change may still take effect.");
+            answer =
+                    KeyClient.ofNode(http, node.server(), REQUEST_TIMEOUT)
+                            .send(write.replacing(read.context()), KeyQuery.NONE);
+        } catch (ClientException noAnswer) {
+            throw new KeysException(id + " did not answer. The change may still take effect.");
+        }
+        if (!answer.http().ok()) {
+            throw failure(answer);
         }
     }
 
@@ -200,41 +167,51 @@ public class KeysService {
     }
 
     /** Passes the lines of an export to {@code output}; see {@link KeyExport}. */
-    public void export(EncodedKey prefix, Consumer<byte[]> output) throws InterruptedException {
+    public void export(EncodedKey prefix, Consumer<KeyLine> output) {
         if (!exports.tryAcquire()) {
             throw new KeysException(
                     MAX_EXPORTS + " exports are running. Try again when one has ended.");
         }
         try {
-            new KeyExport(this::getPatiently, output).run(prefix.encoded());
+            new KeyExport(client(MAX_EXPORT_ATTEMPTS), KeyQuery.NONE).run(prefix.bytes(), output);
+        } catch (ClientException failure) {
+            throw failure(failure);
         } finally {
             exports.release();
         }
     }
 
-    private Answer getPatiently(String path) throws InterruptedException {
-        Answer answer = get(path);
-        for (int i = 1; i < MAX_EXPORT_ATTEMPTS && answer.http.status() == HTTP_UNAVAILABLE; i++) {
-            Thread.sleep(Duration.ofSeconds(1));
-            answer = get(path);
-        }
-        return answer;
+    private KeyClient client(int maxAttempts) {
+        return new KeyClient(
+                http,
+                () -> poller.snapshot().nodesToAsk().stream().map(NodeSnapshot::server).toList(),
+                REQUEST_TIMEOUT,
+                maxAttempts);
     }
 
-    private Answer get(String path) {
-        for (NodeSnapshot node : poller.snapshot().nodesToAsk()) {
-            try {
-                return new Answer(
-                        node.id(),
-                        http.send("GET", node.view().address(), path, null, REQUEST_TIMEOUT));
-            } catch (IOException e) {
-                // The node has failed since the last poll, so the next one is asked.
-            }
+    private ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
+        try {
+            return request.apply(client(1));
+        } catch (ClientException noAnswer) {
+            throw failure(noAnswer);
         }
-        throw new KeysException("No node answers.");
     }
 
-    private static String pathOf(EncodedKey key) {
-        return "/kv?key=" + key.encoded();
+    private static <T> T parse(ServerAnswer answer, Class<T> type) {
+        T body = answer.http().as(type);
+        if (body == null) {
+            throw failure(answer);
+        }
+        return body;
+    }
+
+    private static KeysException failure(ServerAnswer answer) {
+        return new KeysException(
+                answer.http().refusal(answer.server().name()).replaceFirst("[^.]$", "$0."));
+    }
+
+    private static KeysException failure(ClientException failure) {
+        boolean unreachable = failure.kind() == ClientException.Kind.UNREACHABLE;
+        return new KeysException(unreachable ? "No node answers." : failure.sentence());
     }
 }

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.client.EncodedKey;
 
 import org.jspecify.annotations.Nullable;
 

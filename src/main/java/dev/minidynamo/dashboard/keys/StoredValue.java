@@ -1,6 +1,5 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.ExportRecord;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.client.ValueTextDecoder;
@@ -53,7 +52,7 @@ public record StoredValue(
     static StoredValue of(NodeClient.Response read) {
         String version = Objects.requireNonNull(read.header("ETag")).replace("\"", "");
         int afterTimestamp = version.indexOf('-');
-        String expires = read.header(ExportRecord.EXPIRES);
+        String expires = read.header(NodeClient.EXPIRES_HEADER);
         return of(
                 new SiblingValue(
                         null,

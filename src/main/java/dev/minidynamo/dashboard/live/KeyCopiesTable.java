@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.client.LocalCopiesReport.Change;
+import dev.minidynamo.client.VisibleKeyText;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.console.EncodedKey;
-import dev.minidynamo.dashboard.console.VisibleKeyText;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;

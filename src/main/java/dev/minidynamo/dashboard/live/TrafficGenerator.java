@@ -1,13 +1,16 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.Server;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.Key;
@@ -18,16 +21,17 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -209,22 +213,19 @@ public final class TrafficGenerator {
             Subject subject = SUBJECTS.get(index);
             int number = numbers.getOrDefault(subject, 1);
             String key = key(subject, number);
-            String path = path(key);
             try {
-                Response read = send(index, "GET", path, null, "");
+                ServerAnswer read = send(index, KeyLine.get(utf8(key)), KeyQuery.NONE);
                 succeeded.incrementAndGet();
                 if (read.status() != HttpStatus.NOT_FOUND.value() && !isWrittenByTraffic(read)) {
                     numbers.put(subject, number + 1);
                     return;
                 }
                 String word = nextWord(key, subject, turn / SUBJECTS.size());
-                String expiring = path + "&ttl=" + TTL.toSeconds();
+                KeyLine put = KeyLine.put(utf8(key), utf8(word), TrafficKeys.CONTENT_TYPE);
                 send(
                         index,
-                        "PUT",
-                        expiring,
-                        Body.of(TrafficKeys.CONTENT_TYPE, word),
-                        context(read));
+                        put.replacing(read.context()),
+                        KeyQuery.NONE.ttl(String.valueOf(TTL.toSeconds())));
                 succeeded.incrementAndGet();
             } catch (IOException e) {
                 failure = "Last failure: " + e.getMessage();
@@ -241,11 +242,11 @@ public final class TrafficGenerator {
             int turn = 0;
             while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(lastRun())) {
                 Subject subject = SUBJECTS.get(turn);
-                String path = path(key(subject, numbers.getOrDefault(subject, 1)));
+                byte[] key = utf8(key(subject, numbers.getOrDefault(subject, 1)));
                 try {
-                    Response read = send(turn, "GET", path, null, "");
+                    ServerAnswer read = send(turn, KeyLine.get(key), KeyQuery.NONE);
                     if (isWrittenByTraffic(read)) {
-                        send(turn, "DELETE", path, null, context(read));
+                        send(turn, KeyLine.delete(key).replacing(read.context()), KeyQuery.NONE);
                     }
                     turn++;
                 } catch (IOException e) {
@@ -262,8 +263,8 @@ public final class TrafficGenerator {
         return TrafficKeys.PREFIX + subject.name + (number == 1 ? "" : "-" + number);
     }
 
-    private static String path(String key) {
-        return "/kv?key=" + EncodedKey.encode(key);
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Skips the words that nodes have now, because an old copy would then look like a new one. */
@@ -282,38 +283,31 @@ public final class TrafficGenerator {
                 .orElse(words.getFirst());
     }
 
-    private static boolean isWrittenByTraffic(Response read) {
-        return read.ok() && String.valueOf(read.header("Content-Type")).endsWith("writer=traffic");
-    }
-
-    /** Returns the context of a read, which is empty unless the key keeps siblings. */
-    private static String context(Response read) {
-        return Objects.requireNonNullElse(read.header(NodeClient.CONTEXT_HEADER), "");
+    private static boolean isWrittenByTraffic(ServerAnswer read) {
+        String type = read.http().header("Content-Type");
+        return read.http().ok() && String.valueOf(type).endsWith("writer=traffic");
     }
 
     /**
      * Sends a request through the node whose turn it is. If that node does not answer, tries the
      * next one. If the request fails, throws an exception with a sentence for the page.
      */
-    private Response send(int turn, String method, String path, @Nullable Body body, String context)
-            throws IOException {
-        List<NodeSnapshot> nodes =
+    private ServerAnswer send(int turn, KeyLine request, KeyQuery query) throws IOException {
+        List<Server> nodes =
                 poller.snapshot().nodes().stream()
                         .filter(node -> node.answering() && !node.condition().stopped())
-                        .toList();
-        for (int i = 0; i < nodes.size(); i++) {
-            NodeSnapshot node = nodes.get((turn + i) % nodes.size());
-            Response response;
-            try {
-                response = http.send(method, node.view().address(), path, body, context, TIMEOUT);
-            } catch (IOException e) {
-                continue;
-            }
-            if (response.status() >= 400 && response.status() != HttpStatus.NOT_FOUND.value()) {
-                throw new IOException(response.refusal(node.id()));
-            }
-            return response;
+                        .map(NodeSnapshot::server)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(nodes, -turn);
+        ServerAnswer answer;
+        try {
+            answer = new KeyClient(http, () -> nodes, TIMEOUT).send(request, query);
+        } catch (ClientException noAnswer) {
+            throw new IOException("No node answers.", noAnswer);
         }
-        throw new IOException("No node answers.");
+        if (!answer.succeeded()) {
+            throw new IOException(answer.http().refusal(answer.server().name()));
+        }
+        return answer;
     }
 }

@@ -1,26 +1,33 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RequestOutcome;
+import dev.minidynamo.client.Server;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -91,15 +98,21 @@ class ScenarioClient {
         return node(node).view().address();
     }
 
+    private Response send(String coordinator, KeyLine request, KeyQuery query) {
+        return KeyClient.ofNode(
+                        http, new Server(coordinator, address(coordinator)), REQUEST_TIMEOUT)
+                .send(request, query.explained())
+                .http();
+    }
+
     /** Reads all values of a key with the default quorum. */
     Read read(String coordinator, String key) {
-        String path = "/kv?explain=true&key=" + EncodedKey.encode(key);
         Response answer;
         try {
-            answer = http.send("GET", address(coordinator), path, null, REQUEST_TIMEOUT);
-        } catch (IOException e) {
+            answer = send(coordinator, KeyLine.get(Key.utf8(key).bytes()), KeyQuery.NONE);
+        } catch (ClientException e) {
             throw new ScenarioFailedException(
-                    coordinator + " did not answer a request to " + path + ".");
+                    coordinator + " did not answer a read of " + key + ".");
         }
         ExplainResponse response = answer.as(ExplainResponse.class);
         if (response == null
@@ -134,15 +147,18 @@ class ScenarioClient {
      * @param w the number of replicas that must acknowledge the write, or 0 for the default
      */
     Write write(String coordinator, String key, @Nullable String value, String context, int w) {
-        String method = value == null ? "DELETE" : "PUT";
-        NodeClient.Body body = value == null ? null : NodeClient.Body.of("text/plain", value);
-        String quorum = w == 0 ? "" : "&w=" + w;
-        String ttl = value == null ? "" : "&ttl=3600"; // keys of a scenario expire
-        String path = "/kv?explain=true&key=" + EncodedKey.encode(key) + quorum + ttl;
+        byte[] name = Key.utf8(key).bytes();
+        KeyLine request =
+                value == null
+                        ? KeyLine.delete(name)
+                        : KeyLine.put(name, value.getBytes(StandardCharsets.UTF_8), "text/plain");
+        KeyQuery query =
+                KeyQuery.NONE
+                        .w(w == 0 ? null : String.valueOf(w))
+                        .ttl(value == null ? null : "3600"); // keys of a scenario expire
         long start = System.nanoTime();
         try {
-            Response answer =
-                    http.send(method, address(coordinator), path, body, context, REQUEST_TIMEOUT);
+            Response answer = send(coordinator, request.replacing(context), query);
             long micros = (System.nanoTime() - start) / 1000;
             ExplainResponse response = answer.as(ExplainResponse.class);
             if (response == null) {
@@ -153,7 +169,7 @@ class ScenarioClient {
                     response.outcome() == null ? response.detail() : response.outcome().word();
             String counts = response.acknowledged() + " of " + response.required();
             return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
-        } catch (IOException e) {
+        } catch (ClientException e) {
             return new Write(0, "", coordinator + " did not answer", "", 0);
         }
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.server.config;
 
+import dev.minidynamo.client.KeyLimits;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -106,7 +107,7 @@ public record Settings(
     /**
      * The highest {@code maxValueBytes}. A value and its key must fit into one record of the log.
      */
-    public static final int MAX_VALUE_BYTES = 7 << 20;
+    public static final int MAX_VALUE_BYTES = KeyLimits.MAX_VALUE_BYTES;
 
     /** A timer with a shorter period would keep the event loop busy. */
     private static final Duration MIN_DURATION = Duration.ofMillis(10);

@@ -52,7 +52,7 @@ final class NodeAccessCheck {
     void check(NodeRoute route, Request request) {
         checkPath(route, request.getHttpURI());
         checkClient(route, request.getHeaders());
-        checkMethod(route, request.getMethod());
+        checkMethod(route, request.getMethod(), request.getHttpURI());
     }
 
     private static void checkPath(NodeRoute route, HttpURI uri) {
@@ -130,9 +130,9 @@ final class NodeAccessCheck {
         }
     }
 
-    private static void checkMethod(NodeRoute route, String method) {
+    private static void checkMethod(NodeRoute route, String method, HttpURI uri) {
         if (route == NodeRoute.KEYS) {
-            KeyController.checkMethod(method);
+            KeyController.checkMethod(method, uri.getPath(), uri.getQuery());
         }
         if (route == NodeRoute.BATCHES && !method.equals("POST")) {
             throw new ProblemException(405, "batches must be sent with POST")

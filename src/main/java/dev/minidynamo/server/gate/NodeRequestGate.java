@@ -1,13 +1,17 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -49,6 +53,7 @@ public final class NodeRequestGate extends RequestGate {
     private final KeyService keyService;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
     private final RouteLimits uploadLimits;
+    private final RouteLimits keyBatchLimits;
 
     /**
      * @param maxUploadBytes the limit of a multipart body for an added route; negative for none
@@ -65,6 +70,7 @@ public final class NodeRequestGate extends RequestGate {
         }
         this.uploadLimits =
                 Objects.requireNonNull(limits.get(NodeRoute.OTHER)).forUploads(maxUploadBytes);
+        this.keyBatchLimits = Objects.requireNonNull(limits.get(NodeRoute.KEYS)).forKeyBatches();
     }
 
     @Override
@@ -85,6 +91,7 @@ public final class NodeRequestGate extends RequestGate {
         private final Response response;
         private final Callback callback;
         private final NodeRoute route;
+        private final boolean keyBatch;
         private final RouteLimits routeLimits;
 
         Exchange(Request request, Response response, Callback callback) {
@@ -94,7 +101,11 @@ public final class NodeRequestGate extends RequestGate {
             this.route = NodeRoute.of(request.getHttpURI().getPath());
             boolean upload =
                     route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
-            this.routeLimits = upload ? uploadLimits : Objects.requireNonNull(limits.get(route));
+            HttpURI uri = request.getHttpURI();
+            this.keyBatch =
+                    KeyController.isBatch(request.getMethod(), uri.getPath(), uri.getQuery());
+            RouteLimits usual = upload ? uploadLimits : Objects.requireNonNull(limits.get(route));
+            this.routeLimits = keyBatch ? keyBatchLimits : usual;
         }
 
         void admit() {
@@ -158,12 +169,26 @@ public final class NodeRequestGate extends RequestGate {
             } else {
                 response.reset();
                 addHeaders();
-                overloaded().toResponse().send(response, callback);
+                (keyBatch ? resultsLost() : overloaded()).toResponse().send(response, callback);
             }
+        }
+
+        private static ProblemException resultsLost() {
+            return ProblemException.retryLater(
+                            "the answers to other requests use all memory, so the results of this"
+                                    + " batch are lost; its lines may have been carried out")
+                    .with("outcome", RequestOutcome.INDETERMINATE.word());
         }
 
         private void refuse(ProblemException problem) {
             ProblemException refusal = problem.status() == 503 ? overloaded() : problem;
+            if (keyBatch && problem.status() == 413) {
+                refusal =
+                        new ProblemException(
+                                413,
+                                "a batch has at most %d bytes; split it, or use the command import; nothing was stored"
+                                        .formatted(KeyLimits.MAX_BATCH_BYTES));
+            }
             RequestGate.refuse(refusal, request, response, callback);
         }
 

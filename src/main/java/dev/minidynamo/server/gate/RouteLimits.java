@@ -2,6 +2,7 @@ package dev.minidynamo.server.gate;
 
 import static dev.minidynamo.server.http.HttpBodyMemoryBudget.SMALL_BODY_BYTES;
 
+import dev.minidynamo.client.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 
@@ -21,6 +22,9 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
 
     /** Batches may use a quarter of the heap, because they carry the writes of all peers. */
     private static final int BATCH_HEAP_DIVISOR = 4;
+
+    /** The batches of clients may use a sixteenth of the heap, also while they wait. */
+    private static final int KEY_BATCH_HEAP_DIVISOR = 16;
 
     /** Each route without much traffic may use a thirty-second of the heap. */
     private static final int MINOR_ROUTE_HEAP_DIVISOR = 32;
@@ -72,6 +76,17 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
         int allowed = (int) (maxBytes < 0 ? heapLimit : Math.min(maxBytes, heapLimit));
         return new RouteLimits(
                 new BodyLimits(allowed, body.timeoutMillis(), body.budget()), responseBudget);
+    }
+
+    /** Returns these limits for {@code POST /kv}, whose bodies have memory of their own. */
+    RouteLimits forKeyBatches() {
+        long memoryBytes = Runtime.getRuntime().maxMemory() / KEY_BATCH_HEAP_DIVISOR;
+        return new RouteLimits(
+                new BodyLimits(
+                        KeyLimits.MAX_BATCH_BYTES,
+                        body.timeoutMillis(),
+                        new HttpBodyMemoryBudget(memoryBytes, SMALL_BODY_BYTES)),
+                responseBudget);
     }
 
     /** Returns limits with one budget for the bodies of requests and of responses. */

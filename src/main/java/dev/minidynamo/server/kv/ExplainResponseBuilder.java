@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.KeyPlacement;
 import dev.minidynamo.client.RequestOutcome;
@@ -46,15 +47,14 @@ public final class ExplainResponseBuilder {
      * @param siblings the siblings of a key that keeps them
      */
     private record Result(
-            RequestOutcome outcome,
             @Nullable String why,
             @Nullable Integer acknowledged,
             @Nullable Version version,
             List<Cell.Live> values,
             @Nullable Siblings siblings) {
 
-        Result(RequestOutcome outcome, @Nullable String why, @Nullable Integer acknowledged) {
-            this(outcome, why, acknowledged, null, List.of(), null);
+        Result(@Nullable String why, @Nullable Integer acknowledged) {
+            this(why, acknowledged, null, List.of(), null);
         }
     }
 
@@ -62,39 +62,29 @@ public final class ExplainResponseBuilder {
         Result result =
                 switch (outcome) {
                     case WriteOutcome.Written written ->
-                            new Result(
-                                    RequestOutcome.WRITTEN,
-                                    null,
-                                    null,
-                                    written.version(),
-                                    List.of(),
-                                    null);
-                    case WriteOutcome.Conflict conflict ->
-                            new Result(RequestOutcome.CONFLICT, conflict.why(), null);
-                    case WriteOutcome.Rejected rejected ->
-                            new Result(RequestOutcome.REJECTED, rejected.why(), null);
+                            new Result(null, null, written.version(), List.of(), null);
+                    case WriteOutcome.Conflict conflict -> new Result(conflict.why(), null);
+                    case WriteOutcome.Rejected rejected -> new Result(rejected.why(), null);
                     case WriteOutcome.Indeterminate indeterminate ->
-                            new Result(RequestOutcome.INDETERMINATE, null, indeterminate.acks());
-                    case WriteOutcome.DiskFull diskFull ->
-                            new Result(RequestOutcome.DISK_FULL, null, diskFull.acks());
+                            new Result(null, indeterminate.acks());
+                    case WriteOutcome.DiskFull diskFull -> new Result(null, diskFull.acks());
                 };
-        return build(request, micros, result, outcome.rounds(), outcome.replicas());
+        return build(
+                request,
+                micros,
+                RequestOutcome.of(outcome),
+                result,
+                outcome.rounds(),
+                outcome.replicas());
     }
 
     ExplainResponse explain(KeyRequest request, ReadOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
-                            new Result(
-                                    RequestOutcome.FOUND,
-                                    WHY_FOUND,
-                                    null,
-                                    cell.version(),
-                                    List.of(cell),
-                                    null);
+                            new Result(WHY_FOUND, null, cell.version(), List.of(cell), null);
                     case ReadOutcome.Several(Siblings siblings, List<Cell.Live> alive, _) ->
                             new Result(
-                                    RequestOutcome.FOUND,
                                     "these values are concurrent: no write has replaced them",
                                     null,
                                     alive.getLast().version(),
@@ -103,21 +93,24 @@ public final class ExplainResponseBuilder {
                     case ReadOutcome.NotFound(Cell winner, _) -> {
                         Version version = winner == null ? null : winner.version();
                         String why = whyNotFound(winner);
-                        yield new Result(
-                                RequestOutcome.NOT_FOUND, why, null, version, List.of(), null);
+                        yield new Result(why, null, version, List.of(), null);
                     }
                     case ReadOutcome.Unavailable unavailable ->
-                            new Result(
-                                    RequestOutcome.UNAVAILABLE,
-                                    unavailable.why(),
-                                    unavailable.answered());
+                            new Result(unavailable.why(), unavailable.answered());
                 };
-        return build(request, micros, result, outcome.rounds(), outcome.replicas());
+        return build(
+                request,
+                micros,
+                RequestOutcome.of(outcome),
+                result,
+                outcome.rounds(),
+                outcome.replicas());
     }
 
     private ExplainResponse build(
             KeyRequest request,
             long micros,
+            RequestOutcome outcome,
             Result result,
             ReplicaAnswersReport rounds,
             List<ReplicaAnswer> replicas) {
@@ -135,7 +128,7 @@ public final class ExplainResponseBuilder {
                 request.options().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
                 micros,
-                result.outcome(),
+                outcome,
                 result.why(),
                 result.acknowledged(),
                 single == null ? null : single.contentType(),
@@ -158,7 +151,7 @@ public final class ExplainResponseBuilder {
         PreferenceList nodes = ring.preferenceList(key);
         return new KeyPlacement(
                 key.toString(),
-                UriKeyParser.encode(key.bytes()),
+                EncodedKey.encodeForPath(key.bytes()),
                 String.format("%016x", token),
                 Ring.partitionOf(token),
                 names(nodes.owners()),

@@ -4,7 +4,6 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.store.coordinator.QuorumMode;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -42,7 +41,8 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
             @Nullable WebDataBinderFactory binders)
             throws IOException {
         RawRequest request = RawRequest.of((HttpServletRequest) webRequest.getNativeRequest());
-        if (parameter.getParameterType() == RawRequest.class) {
+        boolean raw = parameter.getParameterType() == RawRequest.class;
+        if (raw && !KeyController.isBatch(request.method(), request.path(), request.query())) {
             return request;
         }
         if (!ringView.isAccepted()) {
@@ -50,12 +50,18 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
                     ringView.self() + " is not a member of the ring, so it serves no keys",
                     ringView.config().w());
         }
+        if (raw) {
+            return request;
+        }
         if (parameter.getParameterType() == KeyController.ReadRequest.class
                 && ListKeysRequest.matches(request)) {
-            return ListKeysRequest.of(request.query(), ringView.config(QuorumMode.SLOPPY), options);
+            return ListKeysRequest.of(request.query(), ringView, options);
         }
         KeyRequest parsed = KeyRequest.of(request, ringView, options);
-        parsed.checkContext(ringView.ring().keepsSiblings(parsed.key()));
+        KeyRequest.checkContext(
+                parsed.options().context(),
+                parsed.kind() == KeyRequest.Kind.DELETE,
+                ringView.ring().keepsSiblings(parsed.key()));
         return parsed;
     }
 }

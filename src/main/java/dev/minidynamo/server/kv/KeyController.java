@@ -2,10 +2,12 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 
-import org.springframework.http.ResponseEntity;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestMethod;
@@ -24,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 public class KeyController {
 
     public static final String ANY_KEY = "/kv/{*key}";
-    public static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
+    private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
 
     private final KeyService keyService;
 
@@ -32,15 +34,24 @@ public class KeyController {
         this.keyService = keyService;
     }
 
+    /** Whether a request is a batch: a POST to {@code /kv} that names no key. */
+    public static boolean isBatch(String method, String path, @Nullable String query) {
+        return method.equals("POST") && ListKeysRequest.matches(path, query);
+    }
+
     /** Throws a {@link ProblemException} if {@code /kv} lacks a method. Its case counts. */
-    public static void checkMethod(String method) {
-        if (!METHODS.contains(method)) {
+    public static void checkMethod(String method, String path, @Nullable String query) {
+        if (!METHODS.contains(method) && !isBatch(method, path, query)) {
             throw new ProblemException(
                             405,
                             "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
                                     .formatted(ProblemException.excerpt(method)))
-                    .header("Allow", String.join(", ", METHODS));
+                    .header("Allow", allowed(path, query));
         }
+    }
+
+    private static String allowed(String path, @Nullable String query) {
+        return String.join(", ", METHODS) + (ListKeysRequest.matches(path, query) ? ", POST" : "");
     }
 
     @GetMapping(ANY_KEY)
@@ -67,9 +78,18 @@ public class KeyController {
         };
     }
 
+    /** Stores, deletes and reads many keys. */
+    @PostMapping("/kv")
+    CompletableFuture<BufferedResponse> batch(RawRequest request) {
+        return keyService.batch(request);
+    }
+
     @RequestMapping(path = ANY_KEY, method = RequestMethod.OPTIONS)
-    ResponseEntity<Void> options() {
-        return ResponseEntity.ok().header("Allow", String.join(", ", METHODS)).build();
+    CompletableFuture<BufferedResponse> options(RawRequest request) {
+        BufferedResponse answer =
+                new BufferedResponse(200).header("Allow", allowed(request.path(), request.query()));
+        return CompletableFuture.completedFuture(
+                ListKeysRequest.matches(request) ? answer.json(keyService.describe()) : answer);
     }
 
     /** What {@code GET /kv} asks for: a page of keys, or one key. */

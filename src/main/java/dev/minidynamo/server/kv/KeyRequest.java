@@ -1,5 +1,7 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
@@ -10,6 +12,7 @@ import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -46,12 +49,6 @@ public record KeyRequest(
     public static final String PATH = "/kv/";
     public static final String PARAMETER_PATH = "/kv";
 
-    /** The content type is stored with every copy of the value. */
-    private static final int MAX_CONTENT_TYPE_CHARS = 255;
-
-    /** Ten years; a larger number is probably a date, or a time in milliseconds. */
-    private static final long MAX_TTL_SECONDS = TimeUnit.DAYS.toSeconds(10 * 365);
-
     static final List<String> PUT_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain", "ttl", "expires");
     static final List<String> GET_PARAMETERS =
@@ -77,23 +74,22 @@ public record KeyRequest(
                         });
         Key key = key(request.path(), query);
         boolean repairs = query.flag("repair", true);
-        QuorumMode mode = query.mode(repairs ? apiOptions.defaultMode() : QuorumMode.SLOPPY);
-        if (!repairs && mode == QuorumMode.STRICT) {
-            throw ProblemException.badRequest(
-                    "a strict read must repair; leave out mode or repair");
-        }
+        QuorumMode mode = query.mode(apiOptions.defaultMode());
         ClusterConfig config = ringView.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
-        int r = (int) query.number("r", 1, config.n(), config.r());
-        int w = (int) query.number("w", 1, config.n(), config.w());
+        int r = query.r(config);
+        int w = query.w(config);
         OperationOptions options =
                 new OperationOptions(
                         kind == Kind.GET ? r : w,
                         mode,
                         query.timeoutMillis(apiOptions),
-                        kind == Kind.GET ? null : SiblingResponses.contextOf(headers, key),
+                        kind == Kind.GET
+                                ? null
+                                : SiblingResponses.contextOf(
+                                        headers.get(NodeClient.CONTEXT_HEADER), key),
                         repairs);
-        long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
+        long ttlSeconds = query.number("ttl", 1, KeyLimits.MAX_TTL_SECONDS, 0);
         if (kind != Kind.GET) {
             ConditionalRequests.refuseUnsupportedHeaders(headers);
         }
@@ -113,13 +109,13 @@ public record KeyRequest(
      * Refuses a context for a key that does not keep siblings, and a delete without a context for a
      * key that does.
      */
-    void checkContext(boolean keepsSiblings) {
-        if (options.context() != null && !keepsSiblings) {
+    static void checkContext(@Nullable Siblings context, boolean deletes, boolean keepsSiblings) {
+        if (context != null && !keepsSiblings) {
             throw ProblemException.badRequest(
                     "this key does not use Dynamo-Context: the last write wins; only keys with a"
                             + " prefix in siblings of nodes.json keep concurrent values");
         }
-        if (kind == Kind.DELETE && options.context() == null && keepsSiblings) {
+        if (deletes && context == null && keepsSiblings) {
             throw ProblemException.badRequest(
                     "this key can have several values, and a delete removes only those that you"
                             + " have read; read the key first, and send the Dynamo-Context of the"
@@ -140,7 +136,10 @@ public record KeyRequest(
         }
         long now = System.currentTimeMillis();
         return query.number(
-                "expires", now, now + TimeUnit.SECONDS.toMillis(MAX_TTL_SECONDS), Cell.NEVER);
+                "expires",
+                now,
+                now + TimeUnit.SECONDS.toMillis(KeyLimits.MAX_TTL_SECONDS),
+                Cell.NEVER);
     }
 
     private static Kind kind(String method) {
@@ -172,8 +171,7 @@ public record KeyRequest(
         if (type == null || type.isEmpty()) {
             return Cell.DEFAULT_CONTENT_TYPE;
         }
-        if (type.length() > MAX_CONTENT_TYPE_CHARS
-                || type.chars().anyMatch(c -> c < ' ' || c > '~')) {
+        if (!KeyLimits.isContentType(type)) {
             throw ProblemException.badRequest(
                     "Content-Type is not valid; it must be at most 255 characters of printable"
                             + " ASCII");

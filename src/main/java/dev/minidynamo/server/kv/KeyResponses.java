@@ -100,11 +100,9 @@ final class KeyResponses {
                                             NodeClient.CONTEXT_HEADER,
                                             contextCodec.get().ofRead(key, several.held()));
                     case ReadOutcome.NotFound notFound -> notFound(key, notFound.winner());
-                    case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
-                            ProblemException.retryLater(
-                                            "%s (%d answered, R=%d)"
-                                                    .formatted(why, answered, needed))
-                                    .withQuorum(needed, answered)
+                    case ReadOutcome.Unavailable failed ->
+                            ProblemException.retryLater(whyFailed(failed))
+                                    .withQuorum(failed.needed(), failed.answered())
                                     .withOutcome(
                                             RequestOutcome.REJECTED, replicas(outcome.replicas()))
                                     .toResponse();
@@ -139,7 +137,7 @@ final class KeyResponses {
             answer.header("Content-Length", Integer.toString(cell.value().length));
         }
         if (cell.expiresAtMillis() != Cell.NEVER) {
-            answer.header("Dynamo-Expires", Long.toString(cell.expiresAtMillis()));
+            answer.header(NodeClient.EXPIRES_HEADER, Long.toString(cell.expiresAtMillis()));
         }
         return status == 200 ? withValue(answer, cell, headers) : answer;
     }
@@ -172,7 +170,7 @@ final class KeyResponses {
     /**
      * Returns the status for an outcome. A write without {@code explain} has 204 instead of 200.
      */
-    private static int status(WriteOutcome outcome) {
+    static int status(WriteOutcome outcome) {
         return switch (outcome) {
             case WriteOutcome.Written _ -> 200;
             case WriteOutcome.Conflict _ -> 409;
@@ -181,7 +179,7 @@ final class KeyResponses {
         };
     }
 
-    private static int status(ReadOutcome outcome) {
+    static int status(ReadOutcome outcome) {
         return switch (outcome) {
             case ReadOutcome.Value _ -> 200;
             case ReadOutcome.Several several -> several.alive().size() == 1 ? 200 : 300;
@@ -196,11 +194,9 @@ final class KeyResponses {
                     case WriteOutcome.Written written ->
                             new BufferedResponse(204).header("ETag", etag(written.version()));
                     case WriteOutcome.Conflict conflict ->
-                            new ProblemException(status(outcome), conflict.why()).toResponse();
+                            new ProblemException(status(outcome), whyFailed(conflict)).toResponse();
                     case WriteOutcome.Rejected rejected ->
-                            ProblemException.retryLater(
-                                            "the write was not sent to any replica: "
-                                                    + rejected.why())
+                            ProblemException.retryLater(whyFailed(rejected))
                                     .withQuorum(rejected.needed(), 0)
                                     .with("live", rejected.live())
                                     .withOutcome(
@@ -211,9 +207,7 @@ final class KeyResponses {
                                     int needed,
                                     Siblings retryContext,
                                     _) ->
-                            ProblemException.retryLater(
-                                            "too few replicas acknowledged the write"
-                                                    + retryAdvice(retryContext))
+                            ProblemException.retryLater(whyFailed(outcome))
                                     .header(
                                             NodeClient.CONTEXT_HEADER,
                                             context(request, retryContext))
@@ -222,19 +216,36 @@ final class KeyResponses {
                                             RequestOutcome.INDETERMINATE,
                                             replicas(outcome.replicas()))
                                     .toResponse();
-                    case WriteOutcome.DiskFull(int acks, int needed, Siblings retryContext, _) -> {
-                        String why = whyFull(outcome.replicas());
-                        String detail = "too few replicas have space (" + why + ")";
-                        yield new ProblemException(
-                                        status(outcome), detail + retryAdvice(retryContext))
-                                .header(NodeClient.CONTEXT_HEADER, context(request, retryContext))
-                                .withQuorum(needed, acks)
-                                .withOutcome(
-                                        RequestOutcome.INDETERMINATE, replicas(outcome.replicas()))
-                                .toResponse();
-                    }
+                    case WriteOutcome.DiskFull(int acks, int needed, Siblings retryContext, _) ->
+                            new ProblemException(status(outcome), whyFailed(outcome))
+                                    .header(
+                                            NodeClient.CONTEXT_HEADER,
+                                            context(request, retryContext))
+                                    .withQuorum(needed, acks)
+                                    .withOutcome(
+                                            RequestOutcome.INDETERMINATE,
+                                            replicas(outcome.replicas()))
+                                    .toResponse();
                 };
         return withReplicaHeaders(answer, outcome.replicas(), outcome.rounds().strict());
+    }
+
+    static String whyFailed(ReadOutcome.Unavailable read) {
+        return "%s (%d answered, R=%d)".formatted(read.why(), read.answered(), read.needed());
+    }
+
+    static String whyFailed(WriteOutcome write) {
+        return switch (write) {
+            case WriteOutcome.Written _ -> throw new IllegalArgumentException("it has not failed");
+            case WriteOutcome.Conflict conflict -> conflict.why();
+            case WriteOutcome.Rejected rejected ->
+                    "the write was not sent to any replica: " + rejected.why();
+            case WriteOutcome.Indeterminate failed ->
+                    "too few replicas acknowledged the write" + retryAdvice(failed.repeatWith());
+            case WriteOutcome.DiskFull failed ->
+                    "too few replicas have space (%s)%s"
+                            .formatted(whyFull(write.replicas()), retryAdvice(failed.repeatWith()));
+        };
     }
 
     /**
@@ -294,7 +305,7 @@ final class KeyResponses {
                     .append('=')
                     .append(replica.answer().word());
         }
-        return answer.header("Dynamo-Replicas", summary.toString())
+        return answer.header(NodeClient.REPLICAS_HEADER, summary.toString())
                 .header("Dynamo-Consistency", strict ? "strict" : "sloppy");
     }
 }

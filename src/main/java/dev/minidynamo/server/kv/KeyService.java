@@ -1,13 +1,16 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.client.KeyApiDescription;
+import dev.minidynamo.client.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -38,11 +41,19 @@ public class KeyService {
     private static final Pattern R = Pattern.compile("(?:^|&)r=(\\d{1,4})(?:&|$)");
     private static final Pattern W = Pattern.compile("(?:^|&)w=(\\d{1,4})(?:&|$)");
 
+    /** A page of up to this many keys, without values, is short enough for the event loop. */
+    private static final int MAX_SHORT_LIST = 200;
+
+    /** Longer than a batch or a list with the longest timeout takes. */
+    private static final long MAX_BULK_MILLIS = TimeUnit.MINUTES.toMillis(6);
+
     private final QuorumCoordinator coordinator;
     private final Scheduler loop;
     private final Clock clock;
     private final LocalNodeRingView ringView;
-    private final QuorumMode defaultMode;
+    private final ApiOptions api;
+    private final BulkRequestRunner bulk = new BulkRequestRunner();
+    private final EventLoopCaller bulkCaller;
     private final KeyResponses keyResponses;
     private final Semaphore permits;
 
@@ -56,7 +67,8 @@ public class KeyService {
         this.loop = loop;
         this.clock = clock;
         this.ringView = ringView;
-        this.defaultMode = options.defaultMode();
+        this.api = options;
+        this.bulkCaller = new EventLoopCaller(loop, MAX_BULK_MILLIS);
         this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView::contextCodec);
         this.permits = new Semaphore(options.limits().maxOperations());
     }
@@ -83,10 +95,40 @@ public class KeyService {
     }
 
     CompletableFuture<BufferedResponse> list(ListKeysRequest request) {
-        return this.<ListOutcome>run(
-                request.options(),
-                done -> coordinator.list(request.page(), request.options(), done),
-                (outcome, _) -> keyResponses.page(outcome));
+        Consumer<Consumer<ListOutcome>> list =
+                done ->
+                        coordinator.list(
+                                request.page(), request.withValues(), request.options(), done);
+        if (!request.withValues() && request.page().limit() <= MAX_SHORT_LIST) {
+            return run(request.options(), list, (outcome, _) -> keyResponses.page(outcome));
+        }
+        return bulk.run(
+                () -> keyResponses.page(bulkCaller.await(list)),
+                overloaded(request.options().quorum()));
+    }
+
+    CompletableFuture<BufferedResponse> batch(RawRequest request) {
+        BatchRequest.Parser parser = BatchRequest.parser(request, ringView, api);
+        ProblemException overloaded = overloaded(request.method(), request.query());
+        return bulk.run(
+                () -> {
+                    BatchRequest batch = parser.parse(request.body());
+                    Consumer<Consumer<BatchResults>> run =
+                            done ->
+                                    coordinator.batch(
+                                            batch.operations(),
+                                            new BatchResults(batch, ringView::contextCodec, done));
+                    return bulkCaller.await(run).toResponse();
+                },
+                overloaded);
+    }
+
+    KeyApiDescription describe() {
+        return new KeyApiDescription(
+                KeyLimits.MAX_BATCH_LINES,
+                KeyLimits.MAX_BATCH_BYTES,
+                api.limits().maxValueBytes(),
+                ringView.config().siblings());
     }
 
     /**
@@ -128,7 +170,7 @@ public class KeyService {
 
     /** Returns the refusal of a request that has not been parsed, with its required quorum. */
     public ProblemException overloaded(String method, @Nullable String query) {
-        ClusterConfig config = ringView.config(defaultMode);
+        ClusterConfig config = ringView.config(api.defaultMode());
         boolean reads = method.equals("GET") || method.equals("HEAD");
         Matcher given = (reads ? R : W).matcher(query == null ? "" : query);
         int usual = reads ? config.r() : config.w();

@@ -1,41 +1,46 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.client.KeyLimits;
 import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.client.ValueFields;
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request.Scan;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A request {@code GET /kv?prefix=}, which lists keys in key order, page by page. */
-record ListKeysRequest(Scan page, OperationOptions options) implements KeyController.ReadRequest {
-
-    /** Bounds the answers of the replicas, which the event loop merges. */
-    private static final int MAX_LIMIT = 10_000;
+record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
+        implements KeyController.ReadRequest {
 
     /** Keeps the answer short for someone who tries the route in a terminal. */
     private static final int DEFAULT_LIMIT = 100;
 
-    static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor", "r", "timeout");
+    static final List<String> PARAMETERS =
+            List.of("prefix", "limit", "cursor", "values", "r", "mode", "timeout", "repair");
 
     /** Whether a request lists keys, rather than reading one. */
     static boolean matches(RawRequest request) {
-        String query = request.query();
-        return request.path().equals(KeyRequest.PARAMETER_PATH)
+        return matches(request.path(), request.query());
+    }
+
+    static boolean matches(String path, @Nullable String query) {
+        return path.equals(KeyRequest.PARAMETER_PATH)
                 && (query == null || !(query.startsWith("key=") || query.contains("&key=")));
     }
 
-    static ListKeysRequest of(@Nullable String rawQuery, ClusterConfig config, ApiOptions options) {
+    static ListKeysRequest of(
+            @Nullable String rawQuery, LocalNodeRingView ringView, ApiOptions options) {
         QueryParameters query = new QueryParameters(rawQuery, PARAMETERS);
         byte[] given = query.bytes("prefix");
         byte[] prefix = given == null ? new byte[0] : given;
@@ -43,13 +48,17 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
             throw ProblemException.badRequest(
                     "prefix is longer than 1,024 bytes, the maximum length of a key");
         }
-        int limit = (int) query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
+        int limit = (int) query.number("limit", 1, KeyLimits.MAX_PAGE_KEYS, DEFAULT_LIMIT);
+        QuorumMode mode = query.mode(options.defaultMode());
         return new ListKeysRequest(
                 new Scan(prefix, cursor(query.text("cursor")), limit),
+                query.flag("values", false),
                 new OperationOptions(
-                        (int) query.number("r", 1, config.n(), config.r()),
-                        QuorumMode.SLOPPY,
-                        query.timeoutMillis(options)));
+                        query.r(ringView.config(mode)),
+                        mode,
+                        query.timeoutMillis(options),
+                        /* context= */ null,
+                        query.flag("repair", true)));
     }
 
     private static @Nullable Key cursor(@Nullable String text) {
@@ -69,18 +78,16 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
     static KeyPage json(ListOutcome.Page page) {
         Key next = page.next();
         return new KeyPage(
-                page.entries().stream().map(ListKeysRequest::entry).toList(),
+                IntStream.range(0, page.entries().size()).mapToObj(i -> entry(page, i)).toList(),
                 next == null
                         ? null
                         : Base64.getUrlEncoder().withoutPadding().encodeToString(next.bytes()));
     }
 
-    private static KeyPage.Entry entry(PageEntry entry) {
-        return new KeyPage.Entry(
-                entry.key().toString(),
-                UriKeyParser.encode(entry.key().bytes()),
-                entry.version().toString(),
-                entry.valueBytes(),
-                entry.version().wallMillis());
+    private static KeyPage.Entry entry(ListOutcome.Page page, int index) {
+        boolean hasValues = !page.values().isEmpty();
+        return KeyPage.Entry.of(
+                page.entries().get(index),
+                hasValues ? ValueFields.of(page.values().get(index)) : ValueFields.NONE);
     }
 }

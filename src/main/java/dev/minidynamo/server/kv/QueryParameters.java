@@ -3,6 +3,7 @@ package dev.minidynamo.server.kv;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
@@ -116,10 +117,26 @@ public final class QueryParameters {
         };
     }
 
+    int r(ClusterConfig config) {
+        return (int) number("r", 1, config.n(), config.r());
+    }
+
+    int w(ClusterConfig config) {
+        return (int) number("w", 1, config.n(), config.w());
+    }
+
+    /** Returns the mode of the request. With {@code repair=false}, it can only be sloppy. */
     QuorumMode mode(QuorumMode defaultValue) {
+        boolean repairs = flag("repair", true);
         return switch (text("mode")) {
-            case null -> defaultValue;
-            case "strict" -> QuorumMode.STRICT;
+            case null -> repairs ? defaultValue : QuorumMode.SLOPPY;
+            case "strict" -> {
+                if (!repairs) {
+                    throw ProblemException.badRequest(
+                            "a strict read must repair; leave out mode or repair");
+                }
+                yield QuorumMode.STRICT;
+            }
             case "sloppy" -> QuorumMode.SLOPPY;
             case String other -> throw invalid("mode", other, "strict or sloppy");
         };

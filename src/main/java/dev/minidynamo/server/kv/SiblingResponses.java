@@ -33,8 +33,7 @@ public final class SiblingResponses {
      * Returns the versions that the client has read, or null if it sent no context. Throws 400 if
      * the context is not valid or belongs to another key.
      */
-    static @Nullable Siblings contextOf(HttpFields headers, Key key) {
-        String text = headers.get(NodeClient.CONTEXT_HEADER);
+    static @Nullable Siblings contextOf(@Nullable String text, Key key) {
         if (text == null || text.isBlank()) {
             return null;
         }

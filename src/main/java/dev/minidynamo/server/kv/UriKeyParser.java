@@ -95,11 +95,6 @@ public final class UriKeyParser {
         }
     }
 
-    /** Percent-encodes bytes for a path or a query; {@link #decode} reverses it. */
-    static String encode(byte[] bytes) {
-        return UriUtils.encode(toLatin1(bytes), StandardCharsets.ISO_8859_1);
-    }
-
     /** Converts each byte to one character (Latin-1), because Spring's methods need text. */
     private static String toLatin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);

@@ -69,6 +69,8 @@ final class NodeMetrics {
         operation(mode, "write", "disk full", ModeStatus::diskFull);
         operation(mode, "read", "answered", ModeStatus::answered);
         operation(mode, "read", "unavailable", ModeStatus::unavailable);
+        operation(mode, "list", "answered", ModeStatus::listed);
+        operation(mode, "list", "unavailable", ModeStatus::listsUnavailable);
     }
 
     private static void operation(

@@ -6,6 +6,7 @@ import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -86,23 +87,23 @@ class ConsoleFormTest {
     @Test
     void aPutKeepsTheTypeAndCharsetOfTheReadAndRefusesWhatDoesNotFitThem() {
         String latin = "text/plain; charset=ISO-8859-1";
-        assertThat(edit("é", "keptType", latin).body().bytes()).containsExactly(0xe9);
+        assertThat(edit("é", "keptType", latin).request().values().getFirst().bytes())
+                .containsExactly(0xe9);
         assertThat(edit("é", "keptType", latin).curl("http://127.0.0.1:9001", false))
                 .startsWith("printf %s 'e9' | xxd -r -p | curl -X PUT -H 'Content-Type: " + latin);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> edit("€", "keptType", latin).body())
+                .isThrownBy(() -> edit("€", "keptType", latin).request())
                 .withMessage("The value has characters that the charset ISO-8859-1 lacks.");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> edit("soup", "keptType", "application/ld+json").body())
+                .isThrownBy(() -> edit("soup", "keptType", "application/ld+json").request())
                 .withMessageStartingWith("The value is not valid JSON");
     }
 
     @Test
     void aPutKeepsTheTimeOfExpiryUnlessItHasPassed() {
-        assertThat(new KeptMetadata("", 61_000).ttlParameter(1_000)).isEqualTo("&ttl=60");
-        assertThat(new KeptMetadata("", 1_001).ttlParameter(1_000)).isEqualTo("&ttl=1");
+        assertThat(new KeptMetadata("", 1_001).expiry(1_000)).isEqualTo(1_001);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> edit("v", "keptExpiry", "1").path())
+                .isThrownBy(() -> edit("v", "keptExpiry", "1").request())
                 .withMessageStartingWith("The time of expiry has passed");
     }
 
@@ -115,9 +116,9 @@ class ConsoleFormTest {
 
     @Test
     void anEmptyValueIsRefusedOnlyIfTheFormAsksForIt() {
-        assertThat(put("", "text").body().bytes()).isEmpty();
+        assertThat(put("", "text").request().values().getFirst().bytes()).isEmpty();
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> edit("", "valueRequired", "true").body())
+                .isThrownBy(() -> edit("", "valueRequired", "true").request())
                 .withMessageStartingWith("The field Value is empty");
     }
 

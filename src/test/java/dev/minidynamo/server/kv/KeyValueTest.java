@@ -140,7 +140,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "DELETE|/kv/a?ttl=5|400|ttl",
                 "GET|/kv/a?key=b|400|given twice",
                 "GET|/kv?key=a&prefix=b|400|prefix",
-                "GET|/kv?prefix=a&mode=strict|400|mode",
+                "GET|/kv?prefix=a&w=1|400|is unknown",
                 "PUT|/kv/a?ttl=0|400|ttl",
                 "PUT|/kv/a?expires=1790000000|400|expires",
                 "PUT|/kv/a?expires=9999999999999|400|expires",
@@ -172,7 +172,9 @@ class KeyValueTest extends AbstractOneNodeTest {
         RawHttp.Answer answer = send("OPTIONS", target, "", new byte[0]);
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Allow")).isEqualTo("GET, HEAD, PUT, DELETE, OPTIONS");
+        assertThat(answer.header("Allow"))
+                .isEqualTo(
+                        "GET, HEAD, PUT, DELETE, OPTIONS" + (target.equals("/kv") ? ", POST" : ""));
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.minidynamo.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -12,7 +11,6 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.SiblingsCodec;
 
-import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
 
 import java.util.Base64;
@@ -24,21 +22,17 @@ class SiblingResponsesTest {
     private static final Siblings SEEN =
             new Siblings(Siblings.NOTHING, List.of(new Version(7, new NodeId("n1"), 3)), List.of());
 
-    private static HttpFields sent(String context) {
-        return HttpFields.build().add(NodeClient.CONTEXT_HEADER, context);
-    }
-
     @Test
     void aContextComesBackAsItWasGiven() {
         String context = ContextCodec.DEFAULT.ofRead(ANN, SEEN);
-        assertThat(SiblingResponses.contextOf(sent(context), ANN)).isEqualTo(SEEN);
+        assertThat(SiblingResponses.contextOf(context, ANN)).isEqualTo(SEEN);
     }
 
     @Test
     void theContextOfAnotherKeyIsRefused() {
         String context = ContextCodec.DEFAULT.ofRead(ANN, SEEN);
         assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> SiblingResponses.contextOf(sent(context), Key.utf8("cart/bob")))
+                .isThrownBy(() -> SiblingResponses.contextOf(context, Key.utf8("cart/bob")))
                 .withMessageContaining("another key")
                 .satisfies(problem -> assertThat(problem.status()).isEqualTo(400));
     }
@@ -46,6 +40,6 @@ class SiblingResponsesTest {
     @Test
     void aContextThatNamesNoKeyIsTaken() {
         String old = Base64.getUrlEncoder().encodeToString(SiblingsCodec.encode(SEEN));
-        assertThat(SiblingResponses.contextOf(sent(old), ANN)).isEqualTo(SEEN);
+        assertThat(SiblingResponses.contextOf(old, ANN)).isEqualTo(SEEN);
     }
 }

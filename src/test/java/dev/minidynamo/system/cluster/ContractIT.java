@@ -94,6 +94,7 @@ class ContractIT {
             Page page = chromium.open(cluster.url("n1") + "/");
             assertThat(execute(page, "put").status()).isEqualTo(204);
             assertThat(execute(page, "get").text()).isEqualTo("world");
+            assertThat(execute(page, "batch").text()).contains("\"value\":\"Ann\"");
             assertThat(execute(page, "list").text()).contains("\"key\":\"hello\"");
         }
     }
@@ -129,6 +130,27 @@ class ContractIT {
                 .contains("get /kv/{key} 304", "head /kv/{key} 200", "head /kv/{key} 404")
                 .contains("put /kv/{key} 204", "put /kv/{key} 200", "put /kv/{key} 400")
                 .contains("delete /kv/{key} 204", "get /kv 200", "put /kv 204");
+    }
+
+    @Test
+    void batchesAndListsWithValuesMatchTheApiDescription() {
+        String url = cluster.url("n1") + "/kv";
+        Map<String, Object> post = description.operation("/kv", "post");
+        String lines =
+                """
+                {"key":"cart/described","values":[{"value":"a"},{"valueBase64":"AA=="}]}
+                {"key":"cart/described","get":true}
+                {"key":"described","delete":true}
+                """;
+        check(post, cluster.send("POST", url, lines), "a batch");
+        check(post, cluster.send("POST", url, "{}"), "an invalid batch");
+        check(
+                description.operation("/kv", "options"),
+                cluster.send("OPTIONS", url, null),
+                "limits");
+        HttpResponse<String> page = cluster.send("GET", url + "?prefix=cart/&values=true", null);
+        assertThat(page.body()).contains("AA==");
+        check(description.operation("/kv", "get"), page, "a list with values");
     }
 
     /**

@@ -27,9 +27,15 @@ import java.util.stream.Stream;
 class ExamplesIT {
 
     private static final Pattern EXPECTED = Pattern.compile("### .*: (\\d{3})");
-    private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|PUT|DELETE) (\\S+)");
+    private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|PUT|DELETE|POST) (\\S+)");
     private static final List<String> OUTPUT =
-            List.of("put 204, ", "get 200, hello", "delete 204", "get 404", "cart bread, milk");
+            List.of(
+                    "put 204, ",
+                    "get 200, hello",
+                    "delete 204",
+                    "get 404",
+                    "cart bread, milk",
+                    "many one, two");
 
     /** A client that does not encode them writes or reads another key. */
     private static final List<String> KEYS =

@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Nodes of each released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
@@ -125,9 +126,14 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void nodesOfTheSeventhReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.SEVENTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheEighthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.EIGHTH.get());
     }
 
     @Test
@@ -215,6 +221,7 @@ class UpgradeIT {
             assertThat(cart(cluster, "n2")).isEqualTo("cake");
             eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+            manyKeysPassBothVersions(cluster, released);
             hintsArrive(cluster, "n1", "n3");
             hintsArrive(cluster, "n2", "n1");
 
@@ -229,6 +236,32 @@ class UpgradeIT {
             assertThat(cluster.get("n2", "plain")).isEqualTo("exported");
             assertThat(cart(cluster, "n2")).contains("milk", "bread");
         }
+    }
+
+    /** n1 is new, and n2 is old. Today's commands use both, and the old export uses n1. */
+    private static void manyKeysPassBothVersions(RealCluster cluster, Path released)
+            throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (String node : List.of("n1", "n2")) {
+            String lines =
+                    IntStream.range(100, 200)
+                            .mapToObj(i ->
+                                    "{\"key\":\"many/%s/%d\",\"value\":\"v\"}\n".formatted(node, i))
+                            .collect(Collectors.joining());
+            Path file = Files.writeString(cluster.folder().resolve("many.jsonl"), lines);
+            command(cluster, RealProcess.jar(), "import", "--url=" + cluster.url(node), "" + file);
+            all.append(lines);
+        }
+        assertThat(
+                        List.of(
+                                export(cluster, RealProcess.jar(), "n1"),
+                                export(cluster, RealProcess.jar(), "n2"),
+                                export(cluster, released, "n1")))
+                .containsOnly(all.toString());
+    }
+
+    private static String export(RealCluster cluster, Path jar, String node) throws IOException {
+        return command(cluster, jar, "export", "--prefix=many/", "--url=" + cluster.url(node));
     }
 
     /** Both nodes add to the cart; then one replaces the values that the other has returned. */

@@ -23,7 +23,9 @@ public enum ReleasedJar {
     /** With compact contexts, and without the purge horizon. */
     SIXTH("5574bf33", "target", "-Dexec.skip=true"),
     /** With the purge horizon; a node believes every removal that a member reports. */
-    SEVENTH("219a0981", "target", "-Dexec.skip=true");
+    SEVENTH("219a0981", "target", "-Dexec.skip=true"),
+    /** The last one without batches, and the last that calls itself 1.0.0. */
+    EIGHTH("ecb96cbb", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.web.replay;
 
+import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleFields;
-import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.replay.ReplayBuilder;

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.console;
+package dev.minidynamo.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.console;
+package dev.minidynamo.client;
 
 import dev.minidynamo.store.model.Key;
 

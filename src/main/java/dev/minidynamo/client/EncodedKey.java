@@ -1,8 +1,10 @@
-package dev.minidynamo.dashboard.console;
+package dev.minidynamo.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.minidynamo.store.model.Key;
+
+import org.springframework.web.util.UriUtils;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -33,13 +35,12 @@ public record EncodedKey(String text, String encoded) {
     }
 
     public static EncodedKey of(Key key) {
-        return new EncodedKey(
-                key.toString(), encode(new String(key.bytes(), ISO_8859_1), ISO_8859_1));
+        return new EncodedKey(key.toString(), encode(key.bytes()));
     }
 
     /** Returns the key; throws {@link IllegalArgumentException} if it is too long or empty. */
     public Key key() {
-        return Key.of(URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1));
+        return Key.of(bytes());
     }
 
     /** Returns the text for display; see {@link VisibleKeyText}. */
@@ -54,6 +55,25 @@ public record EncodedKey(String text, String encoded) {
     /** Returns the address of the key on the page Keys, relative to the dashboard. */
     public String address() {
         return "keys?key=" + encoded;
+    }
+
+    /** Returns the bytes of the key, or of a prefix; their number is not checked. */
+    public byte[] bytes() {
+        return decode(encoded);
+    }
+
+    static byte[] decode(String encoded) {
+        return URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1);
+    }
+
+    /** Percent-encodes bytes for a query. */
+    static String encode(byte[] bytes) {
+        return encode(new String(bytes, ISO_8859_1), ISO_8859_1);
+    }
+
+    /** Percent-encodes bytes as in the field {@code keyEncoded}, for a path or a query. */
+    public static String encodeForPath(byte[] bytes) {
+        return UriUtils.encode(new String(bytes, ISO_8859_1), ISO_8859_1);
     }
 
     /** Percent-encodes a text for a query. */

@@ -1,0 +1,154 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.JsonLineWriter;
+import dev.minidynamo.client.KeyExport;
+import dev.minidynamo.client.KeyLine;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Where an export is written. Unless {@link #complete} is called, the result does not look
+ * complete, also if the process is ended by a signal: a stream ends with {@link
+ * KeyExport#BROKEN_OFF}, and a file does not get its name.
+ */
+final class ExportOutput implements AutoCloseable {
+
+    /** How long an ending process waits for the reader of its output. */
+    private static final Duration MAX_WAIT_AT_EXIT = Duration.ofSeconds(5);
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /** A file that is written under another name. */
+    private record Draft(FileChannel channel, Path path, Path target) {}
+
+    private final OutputStream out;
+    private final @Nullable Draft draft;
+    private final JsonLineWriter lines;
+    private final Thread atExit = new Thread(this::breakOffAtExit);
+
+    /** Fair, so that the thread at the exit gets its turn between two lines. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private boolean ended;
+
+    private ExportOutput(OutputStream out, @Nullable Draft draft) {
+        this.out = out;
+        this.draft = draft;
+        this.lines = JsonLineWriter.ofExport(out);
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    static ExportOutput ofStandardOutput() {
+        return new ExportOutput(StandardOutput.open(), null);
+    }
+
+    static ExportOutput ofFile(Path given) throws IOException {
+        if (Files.exists(given) && !Files.isRegularFile(given)) { // a pipe or a device
+            return new ExportOutput(
+                    new BufferedOutputStream(Files.newOutputStream(given), BUFFER_BYTES), null);
+        }
+        Path target = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
+        Path path = Path.of(target + "." + ProcessHandle.current().pid() + ".incomplete");
+        FileChannel channel =
+                FileChannel.open(
+                        path,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE);
+        if (Files.exists(target)
+                && path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(path, Files.getPosixFilePermissions(target));
+        }
+        return new ExportOutput(
+                new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES),
+                new Draft(channel, path, target));
+    }
+
+    void write(KeyLine line) throws IOException {
+        lock.lock();
+        try {
+            if (!ended) {
+                lines.write(line);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Ends an export that has all its keys. A file is synced, and then gets its name. */
+    void complete() throws IOException {
+        lock.lock();
+        try {
+            if (ended) {
+                throw new IOException("the process is ending");
+            }
+            out.flush();
+            if (draft != null) {
+                draft.channel.force(true);
+                out.close();
+                Files.move(draft.path, draft.target, StandardCopyOption.ATOMIC_MOVE);
+                syncFolderOf(draft.target);
+            }
+            ended = true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static void syncFolderOf(Path file) {
+        try (FileChannel folder = FileChannel.open(Objects.requireNonNull(file.getParent()))) {
+            folder.force(true);
+        } catch (IOException e) {
+            // Windows cannot open a folder.
+        }
+    }
+
+    private void breakOff() {
+        lock.lock();
+        try (out) {
+            if (!ended && draft == null) {
+                out.write(KeyExport.BROKEN_OFF.getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException e) {
+            // The error of the output is what has ended the export.
+        } finally {
+            ended = true;
+            lock.unlock();
+        }
+        if (draft != null) {
+            var _ = draft.path.toFile().delete();
+        }
+    }
+
+    private void breakOffAtExit() {
+        try {
+            Thread.ofPlatform().daemon().start(this::breakOff).join(MAX_WAIT_AT_EXIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        breakOff();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException e) {
+            // The process is ending.
+        }
+    }
+}

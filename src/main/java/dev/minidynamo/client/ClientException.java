@@ -1,0 +1,38 @@
+package dev.minidynamo.client;
+
+/** Thrown if requests to a cluster fail. The message is for the user, and ends with a full stop. */
+public final class ClientException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    public enum Kind {
+        /** The request is wrong, and would fail again. */
+        INVALID,
+        /** A server has refused the request, or could not carry it out. */
+        FAILED,
+        /** No server has answered. A write may still take effect. */
+        UNREACHABLE
+    }
+
+    private final Kind kind;
+
+    public ClientException(Kind kind, String sentence) {
+        super(sentence.endsWith(".") ? sentence : sentence + ".");
+        this.kind = kind;
+    }
+
+    /** Returns the exception for the status of an error, and the reason that a server gave. */
+    public static ClientException ofRefusal(String server, int status, String reason) {
+        return new ClientException(
+                status == 400 || status == 413 || status == 414 ? Kind.INVALID : Kind.FAILED,
+                status == 409 ? reason : server + " answered " + status + ": " + reason);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public String sentence() {
+        return String.valueOf(getMessage());
+    }
+}

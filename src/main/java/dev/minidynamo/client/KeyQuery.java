@@ -1,0 +1,91 @@
+package dev.minidynamo.client;
+
+import dev.minidynamo.store.model.Cell;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The parameters of a request for keys. Values are passed on as the user gave them, because the
+ * node checks them; null leaves a parameter out.
+ */
+public final class KeyQuery {
+
+    public static final KeyQuery NONE = new KeyQuery(new LinkedHashMap<>());
+
+    private final Map<String, String> encoded;
+
+    private KeyQuery(Map<String, String> encoded) {
+        this.encoded = encoded;
+    }
+
+    public KeyQuery r(@Nullable String r) {
+        return with("r", r);
+    }
+
+    public KeyQuery w(@Nullable String w) {
+        return with("w", w);
+    }
+
+    public KeyQuery mode(@Nullable String mode) {
+        return with("mode", mode);
+    }
+
+    public KeyQuery ttl(@Nullable String seconds) {
+        return with("ttl", seconds);
+    }
+
+    public KeyQuery explained() {
+        return with("explain", "true");
+    }
+
+    /** Leaves old copies as they are. Nodes of older releases repair them all the same. */
+    public KeyQuery withoutRepair() {
+        return with("repair", "false");
+    }
+
+    KeyQuery with(String name, @Nullable String value) {
+        Map<String, String> changed = new LinkedHashMap<>(encoded);
+        changed.compute(name, (_, _) -> value == null ? null : EncodedKey.encode(value));
+        return new KeyQuery(changed);
+    }
+
+    /**
+     * Returns the path and query of a single request. The key is a parameter, because a path cannot
+     * contain every key.
+     */
+    public String pathOf(KeyLine line) {
+        long expiry = expiryOf(line);
+        KeyQuery query = expiry == Cell.NEVER ? this : with("expires", String.valueOf(expiry));
+        return "/kv?key=" + EncodedKey.encode(line.key()) + query.text();
+    }
+
+    /** Returns the same request for older releases, which know an expiry only in whole seconds. */
+    String olderPathOf(KeyLine line) {
+        long expiry = expiryOf(line);
+        long seconds = Math.max(1, Math.round((expiry - System.currentTimeMillis()) / 1e3));
+        KeyQuery query = expiry == Cell.NEVER ? this : ttl(String.valueOf(seconds));
+        return "/kv?key=" + EncodedKey.encode(line.key()) + query.with("repair", null).text();
+    }
+
+    private static long expiryOf(KeyLine line) {
+        return line.values().isEmpty() ? Cell.NEVER : line.values().getFirst().expiresAtMillis();
+    }
+
+    String pathOfList(byte[] prefix, String cursor, int limit) {
+        return "/kv?limit=%d&prefix=%s&cursor=%s%s"
+                .formatted(limit, EncodedKey.encode(prefix), EncodedKey.encode(cursor), text());
+    }
+
+    String pathOfBatch() {
+        return "/kv" + text().replaceFirst("&", "?");
+    }
+
+    private String text() {
+        StringBuilder text = new StringBuilder();
+        encoded.forEach((name, value) -> text.append('&').append(name).append('=').append(value));
+        return text.toString();
+    }
+}

@@ -1,0 +1,199 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.client.BatchResponse;
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.client.RequestOutcome;
+import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.client.ValueFields;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.coordinator.BatchListener;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.ContextCodec;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Collects the outcomes of a batch on the event loop, and then creates the answer on another
+ * thread. The status is 200 only if every line has succeeded.
+ */
+final class BatchResults implements BatchListener {
+
+    private record Line(
+            int status,
+            RequestOutcome outcome,
+            @Nullable String detail,
+            @Nullable Version version,
+            @Nullable String context,
+            List<Cell.Live> values) {
+
+        boolean failed() {
+            return status >= 400 && status != 404;
+        }
+    }
+
+    /** The result of a line without operations. */
+    private static final Line EXPIRED =
+            new Line(204, RequestOutcome.EXPIRED, null, null, null, List.of());
+
+    private final BatchRequest request;
+    private final Supplier<ContextCodec> contextCodec;
+    private final Consumer<BatchResults> done;
+    private final Line[] lines;
+    private boolean mayHaveStored;
+
+    BatchResults(
+            BatchRequest request,
+            Supplier<ContextCodec> contextCodec,
+            Consumer<BatchResults> done) {
+        this.request = request;
+        this.contextCodec = contextCodec;
+        this.done = done;
+        this.lines = new Line[request.keys().size()];
+        Arrays.fill(lines, EXPIRED);
+    }
+
+    @Override
+    public void onWritten(int index, WriteOutcome outcome) {
+        int status = KeyResponses.status(outcome);
+        mayHaveStored |=
+                !(outcome instanceof WriteOutcome.Rejected
+                        || outcome instanceof WriteOutcome.Conflict);
+        Siblings repeatWith =
+                switch (outcome) {
+                    case WriteOutcome.Indeterminate failed -> failed.repeatWith();
+                    case WriteOutcome.DiskFull failed -> failed.repeatWith();
+                    default -> null;
+                };
+        boolean written = outcome instanceof WriteOutcome.Written;
+        record(
+                index,
+                new Line(
+                        written ? 204 : status,
+                        RequestOutcome.of(outcome),
+                        written ? null : KeyResponses.whyFailed(outcome),
+                        outcome instanceof WriteOutcome.Written(Version version, _)
+                                ? version
+                                : null,
+                        repeatWith == null
+                                ? null
+                                : contextCodec.get().ofFailedWrite(keyOf(index), repeatWith),
+                        List.of()));
+    }
+
+    @Override
+    public void onRead(int index, ReadOutcome outcome) {
+        Siblings held =
+                switch (outcome) {
+                    case ReadOutcome.Several several -> several.held();
+                    case ReadOutcome.NotFound(Siblings replaced, _) -> replaced;
+                    default -> null;
+                };
+        List<Cell.Live> values = outcome.values();
+        record(
+                index,
+                new Line(
+                        KeyResponses.status(outcome),
+                        RequestOutcome.of(outcome),
+                        outcome instanceof ReadOutcome.Unavailable failed
+                                ? KeyResponses.whyFailed(failed)
+                                : null,
+                        values.size() == 1 ? values.getFirst().version() : null,
+                        held == null ? null : contextCodec.get().ofRead(keyOf(index), held),
+                        values));
+    }
+
+    @Override
+    public void onSkipped(int index, Skip reason) {
+        String why =
+                switch (reason) {
+                    case EARLIER_LINE_FAILED -> "an earlier line of this key has failed";
+                    case OUT_OF_TIME -> "the batch has run out of time";
+                    case ANSWER_FULL -> "the values of other lines fill the answer";
+                };
+        record(index, new Line(503, RequestOutcome.NOT_ATTEMPTED, why, null, null, List.of()));
+    }
+
+    @Override
+    public void onEnd() {
+        done.accept(this);
+    }
+
+    private Key keyOf(int operation) {
+        return request.operations().get(operation).key();
+    }
+
+    /** A line with several values has the result of its first failure, or of its last value. */
+    private void record(int operation, Line result) {
+        int line = request.lineOfOperation().get(operation);
+        boolean partly = lines[line].outcome == RequestOutcome.WRITTEN && result.failed();
+        if (partly) {
+            String why = "only some of its values are stored: " + result.detail;
+            lines[line] =
+                    new Line(
+                            result.status,
+                            RequestOutcome.INDETERMINATE,
+                            why,
+                            null,
+                            result.context,
+                            List.of());
+        } else if (!lines[line].failed()) {
+            lines[line] = result;
+        }
+    }
+
+    BufferedResponse toResponse() {
+        List<BatchResponse.Result> results =
+                IntStream.range(0, lines.length).mapToObj(this::json).toList();
+        int[] failed = IntStream.range(0, lines.length).filter(i -> lines[i].failed()).toArray();
+        if (failed.length == 0) {
+            return new BufferedResponse(200).json(new BatchResponse(results, null));
+        }
+        String detail =
+                "%d of %d lines have failed or were not attempted; the first is result %d: %s"
+                        .formatted(
+                                failed.length,
+                                lines.length,
+                                failed[0] + 1,
+                                lines[failed[0]].detail);
+        // Never 409, because a 4xx promises that nothing was stored (P2).
+        boolean full = IntStream.of(failed).anyMatch(i -> lines[i].status == 507);
+        RequestOutcome outcome =
+                mayHaveStored ? RequestOutcome.INDETERMINATE : RequestOutcome.REJECTED;
+        return (full ? new ProblemException(507, detail) : ProblemException.retryLater(detail))
+                .with("outcome", outcome.word())
+                .with("results", results)
+                .toResponse();
+    }
+
+    private BatchResponse.Result json(int index) {
+        Line line = lines[index];
+        byte[] key = request.keys().get(index).bytes();
+        String text = SiblingValue.text(key);
+        ValueFields value = ValueFields.of(line.values);
+        return new BatchResponse.Result(
+                text,
+                text == null ? EncodedKey.encodeForPath(key) : null,
+                line.status,
+                line.outcome,
+                line.detail,
+                line.version == null ? null : line.version.toString(),
+                line.context,
+                value.value(),
+                value.valueBase64(),
+                value.contentType(),
+                value.expiresAtMillis(),
+                value.values());
+    }
+}

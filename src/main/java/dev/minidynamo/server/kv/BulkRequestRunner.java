@@ -1,0 +1,80 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Runs batches and long lists on a few threads, so that reading and writing megabytes of JSON does
+ * not stall the event loop. A request keeps its thread until its answer is ready, so the number of
+ * threads also limits the memory of these requests. Further requests wait for a short time.
+ */
+public final class BulkRequestRunner {
+
+    /** How long a request may wait for a thread before it is refused. */
+    public static final long MAX_WAIT_MILLIS = 5_000;
+
+    /** A request takes up to a quarter of this, with its body, its results and its answer. */
+    private static final int HEAP_BYTES_PER_THREAD = 60 << 20;
+
+    /** More requests would only share the same window of operations. */
+    private static final int MAX_THREADS = 4;
+
+    private static final int MAX_WAITING = 256;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BulkRequestRunner.class);
+
+    private final ThreadPoolExecutor threads;
+
+    BulkRequestRunner() {
+        int count =
+                Math.clamp(
+                        Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_THREAD, 1, MAX_THREADS);
+        threads =
+                new ThreadPoolExecutor(
+                        count,
+                        count,
+                        1,
+                        TimeUnit.MINUTES,
+                        new LinkedBlockingQueue<>(MAX_WAITING),
+                        Thread.ofPlatform().daemon().name("many-keys-", 1).factory());
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Runs a request, which may wait and may throw a {@link ProblemException}. */
+    CompletableFuture<BufferedResponse> run(
+            Supplier<BufferedResponse> request, ProblemException overloaded) {
+        long arrivedNanos = System.nanoTime();
+        Supplier<BufferedResponse> inTime =
+                () ->
+                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivedNanos)
+                                        > MAX_WAIT_MILLIS
+                                ? overloaded.toResponse()
+                                : request.get();
+        try {
+            return CompletableFuture.supplyAsync(inTime, threads)
+                    .exceptionally(BulkRequestRunner::toResponse);
+        } catch (RejectedExecutionException full) {
+            return CompletableFuture.completedFuture(overloaded.toResponse());
+        }
+    }
+
+    private static BufferedResponse toResponse(Throwable failure) {
+        if (NestedExceptionUtils.getMostSpecificCause(failure)
+                instanceof ProblemException problem) {
+            return problem.toResponse();
+        }
+        LOG.error("A request failed because of a bug. The node continues.", failure);
+        return ProblemException.bug().toResponse();
+    }
+}
