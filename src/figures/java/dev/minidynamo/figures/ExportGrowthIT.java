@@ -2,89 +2,88 @@ package dev.minidynamo.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.cli.bench.YcsbWorkload;
+import dev.minidynamo.system.support.KeyFile;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** How the time of the command {@code export} grows with the number of keys. */
+/**
+ * How the times of {@code import} and {@code export} grow with the number of keys, on warm nodes.
+ */
 @Tag("figures")
 class ExportGrowthIT {
 
     private static final int KEYS = Integer.getInteger("export.keys", 100_000);
-    private static final int VALUE_BYTES = 100;
     private static final double MAX_RATIO = 12;
 
-    /** The prefix of the first 10,000 keys. Their export lets Java compile the nodes' code. */
-    private static final String WARM_UP_PREFIX = "user" + "0".repeat(16);
+    /** These rounds let Java compile the nodes' code. */
+    private static final int WARM_UP_ROUNDS = 4;
+
+    @TempDir private Path folder;
+
+    private record Seconds(double ofImport, double ofExport) {}
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void tenTimesTheKeysTakeAtMostTwelveTimesAsLong() throws Exception {
-        double few = seconds(KEYS);
-        double many = seconds(10 * KEYS);
-
-        System.out.printf(
-                Locale.ROOT, "FIGURE ten times the keys: %.1f times as long%n", many / few);
-        assertThat(many / few).isLessThanOrEqualTo(MAX_RATIO);
-    }
-
-    private static double seconds(int keys) throws Exception {
-        try (RealCluster cluster =
-                LoadPlan.plan(3)
-                        .jvmFlags("-Xmx600m")
-                        .data((node, folder) ->
-                                StoreFiller.fill(folder, "test", node, keys, VALUE_BYTES))
-                        .start()) {
-            export(cluster, WARM_UP_PREFIX);
-            Duration cpuBefore = LoadPlan.cpu(cluster);
-            long start = System.nanoTime();
-            assertThat(export(cluster, "")).isEqualTo(keys);
-            double seconds = (System.nanoTime() - start) / 1e9;
+        KeyFile small = KeyFile.write(folder, KEYS);
+        KeyFile large = KeyFile.write(folder, 10 * KEYS);
+        try (RealCluster cluster = LoadPlan.plan(3).jvmFlags("-Xmx600m").start()) {
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                measure(cluster, small);
+            }
+            Seconds few = measure(cluster, small);
+            Seconds many = measure(cluster, large);
+            double ofImport = many.ofImport / few.ofImport;
+            double ofExport = many.ofExport / few.ofExport;
             System.out.printf(
                     Locale.ROOT,
-                    "FIGURE export of %,d keys: %.1f s; processor time of the nodes: %.1f s%n",
-                    keys,
-                    seconds,
-                    LoadPlan.cpu(cluster).minus(cpuBefore).toMillis() / 1e3);
-            return seconds;
+                    "FIGURE ten times the keys: import %.1f, export %.1f times as long%n",
+                    ofImport,
+                    ofExport);
+            assertThat(Math.max(ofImport, ofExport)).isLessThanOrEqualTo(MAX_RATIO);
         }
     }
 
-    /** Runs the command, checks the order of its lines, and returns their number. */
-    private static int export(RealCluster cluster, String prefix)
-            throws IOException, InterruptedException {
-        Process export =
-                new ProcessBuilder(
-                                RealProcess.java(),
-                                "-jar",
-                                RealProcess.jar().toString(),
-                                "export",
-                                "--url=" + cluster.url("n1"),
-                                "--prefix=" + prefix)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        int count = 0;
-        try (BufferedReader lines = export.inputReader()) {
-            String previous = "";
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                assertThat(line).isGreaterThan(previous);
-                previous = line;
-                count++;
+    private static Seconds measure(RealCluster cluster, KeyFile file) throws Exception {
+        Seconds seconds =
+                new Seconds(file.importTo(cluster.url("n1")), file.exportFrom(cluster.url("n1")));
+        System.out.printf(
+                Locale.ROOT,
+                "FIGURE %,d keys: import %.1f s, export %.1f s%n",
+                file.keys(),
+                seconds.ofImport,
+                seconds.ofExport);
+        return seconds;
+    }
+
+    @Test
+    void singleRequestsGoOnDuringAnImport() throws Exception {
+        KeyFile large = KeyFile.write(folder, 10 * KEYS);
+        try (RealCluster cluster = LoadPlan.plan(3).jvmFlags("-Xmx600m").start()) {
+            LoadPlan load =
+                    LoadPlan.of(cluster, YcsbWorkload.A).keys(1_000).connections(8).rate(200);
+            load.store(cluster);
+            load.rate(0).seconds(0, 30).run(cluster);
+            Process command = large.beginImport(cluster.url("n1"));
+            while (command.isAlive()) {
+                LoadPlan.Measured singles = load.seconds(0, 10).run(cluster);
+                System.out.println("FIGURE during an import: " + singles);
+                assertThat(singles.bench().errorCount()).isZero();
             }
-            assertThat(export.waitFor()).isZero();
-        } finally {
-            export.destroy();
+            KeyFile.finish(command);
+            for (String node : cluster.ids()) {
+                assertThat(cluster.json(node, "/debug/status").path("events").toString())
+                        .doesNotContain("peer_suspected");
+            }
         }
-        return count;
     }
 }

@@ -1,11 +1,16 @@
 package dev.minidynamo.figures;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.minidynamo.cli.bench.YcsbWorkload;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +73,43 @@ class FailureIT {
             rounds.measure("n2 resumed, taking its hints", load);
             reportHints(cluster);
         });
+    }
+
+    /** Each key is written once through n1, so its hints for n2 reach their limit. */
+    @Test
+    void differentKeysAreWrittenUpToTheLimitOfHints() throws InterruptedException {
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            int keys = HintOptions.of(true, SyncMode.ALWAYS).maxHintsPerTarget() * 5 / 4;
+            LoadPlan load = ready(cluster).through(List.of("n1")).keys(keys);
+            double whole = secondsToStore(cluster, load);
+            cluster.kill("n2");
+            double idleBefore = idleCores(cluster);
+            double dead = secondsToStore(cluster, load);
+            report("%,d keys: %.1f s with all nodes, %.1f s without n2", keys, whole, dead);
+            reportHints(cluster);
+            report(
+                    "idle n1: %.3f cores without hints, %.3f with them",
+                    idleBefore, idleCores(cluster));
+            assertThat(cluster.json("n1", "/debug/hints").at("/targets/0/overflowed").asLong())
+                    .isPositive();
+            assertThat(whole / dead).isGreaterThan(0.7);
+        }
+    }
+
+    private static double secondsToStore(RealCluster cluster, LoadPlan load) {
+        long start = System.nanoTime();
+        load.store(cluster);
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    private static double idleCores(RealCluster cluster) throws InterruptedException {
+        ProcessHandle node = cluster.processOf("n1").orElseThrow();
+        Thread.sleep(Duration.ofSeconds(SECONDS)); // the compiler and compaction finish their work
+        Duration before = node.info().totalCpuDuration().orElseThrow();
+        Thread.sleep(Duration.ofSeconds(SETTLING_SECONDS));
+        return node.info().totalCpuDuration().orElseThrow().minus(before).toMillis()
+                / 1e3
+                / SETTLING_SECONDS;
     }
 
     /** The phases of one round, the healthy one first. */

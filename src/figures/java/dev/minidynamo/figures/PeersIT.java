@@ -2,11 +2,14 @@ package dev.minidynamo.figures;
 
 import static dev.minidynamo.figures.PeerProtocol.HOST;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.cli.bench.ComparisonRatios;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.figures.PeerLoad.Speed;
+import dev.minidynamo.system.support.KeyFile;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
@@ -16,11 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,6 +41,11 @@ class PeersIT {
     private static final int ROUNDS = 5;
     private static final int SECONDS = 6;
     private static final int WARM_UP_SECONDS = 60;
+    private static final int IMPORTED_KEYS = 100_000;
+    private static final int ETCD_TRANSACTION = 128;
+
+    /** After the first start of a version, its classes are recorded in the background. */
+    private static final Duration FIRST_START = Duration.ofSeconds(15);
 
     @TempDir private Path folder;
 
@@ -89,6 +104,74 @@ class PeersIT {
         System.out.println("| | Writes per second | p99 | Reads per second | p99 | Memory |");
         System.out.println("|---|---|---|---|---|---|");
         stores.forEach(store -> System.out.println(store.row()));
+    }
+
+    /** Both stores start empty and cold. etcd gets its largest transactions, from four clients. */
+    @Test
+    void manyKeysAreImportedAndExported() throws Exception {
+        KeyFile file = KeyFile.write(folder, IMPORTED_KEYS);
+        String etcd = "http://" + HOST + ":" + etcd().load.ports().getFirst();
+        long start = System.nanoTime();
+        storeInEtcd(etcd);
+        long stored = System.nanoTime();
+        Path etcdctl = ExternalProgram.ETCD.require().resolveSibling("etcdctl");
+        KeyFile.finish(
+                new ProcessBuilder(
+                                etcdctl.toString(),
+                                "--endpoints=" + etcd,
+                                "--command-timeout=120s",
+                                "get",
+                                "--prefix",
+                                "file")
+                        .redirectOutput(folder.resolve("etcd.txt").toFile())
+                        .start());
+        String row = "| %s | %.1f s | %.1f s |%n";
+        System.out.printf(
+                Locale.ROOT,
+                row,
+                "etcd",
+                (stored - start) / 1e9,
+                (System.nanoTime() - stored) / 1e9);
+        stopAll();
+
+        String ours = "http://" + HOST + ":" + miniDynamo().load.ports().getFirst();
+        Thread.sleep(FIRST_START);
+        System.out.printf(
+                Locale.ROOT, row, "Mini Dynamo", file.importTo(ours), file.exportFrom(ours));
+    }
+
+    private static void storeInEtcd(String url) throws Exception {
+        NodeClient http = NodeClient.ofCommand(null);
+        Base64.Encoder base64 = Base64.getEncoder();
+        List<Callable<Integer>> transactions = new ArrayList<>();
+        for (int first = 0; first < IMPORTED_KEYS; first += ETCD_TRANSACTION) {
+            IntStream numbers =
+                    IntStream.range(first, Math.min(IMPORTED_KEYS, first + ETCD_TRANSACTION));
+            transactions.add(() -> {
+                String puts =
+                        numbers.mapToObj(i ->
+                                        "{\"requestPut\":{\"key\":\"%s\",\"value\":\"%s\"}}"
+                                                .formatted(
+                                                        base64.encodeToString(
+                                                                KeyFile.key(i)
+                                                                        .getBytes(
+                                                                                StandardCharsets
+                                                                                        .UTF_8)),
+                                                        base64.encodeToString(
+                                                                KeyFile.value(i)
+                                                                        .getBytes(
+                                                                                StandardCharsets
+                                                                                        .UTF_8))))
+                                .collect(Collectors.joining(",", "{\"success\":[", "]}"));
+                NodeClient.Body body = NodeClient.Body.of("application/json", puts);
+                return http.send("POST", url, "/v3/kv/txn", body, Duration.ofMinutes(1)).status();
+            });
+        }
+        try (ExecutorService clients = Executors.newFixedThreadPool(4)) {
+            for (Future<Integer> status : clients.invokeAll(transactions)) {
+                assertThat(status.get()).isEqualTo(200);
+            }
+        }
     }
 
     /** Starts the jar as users do, so that the nodes have their usual options. */

@@ -108,6 +108,9 @@ public final class JsonLineReader implements KeySource {
             line = inLine || e.getLocation() == null ? line : e.getLocation().getLineNr();
             // Omits the list of all tokens that JSON allows there, which follows a colon.
             String reason = e.getOriginalMessage().split(": ", 2)[0];
+            if (!inLine && reason.contains("'INCOMPLETE'")) {
+                throw new InvalidInputException("the export that wrote this file broke off here.");
+            }
             throw new InvalidInputException(
                     inLine ? "invalid JSON: " + reason + "." : reason + "; " + EXAMPLE);
         }
