@@ -173,7 +173,7 @@ paths:
           schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
         - name: values
           in: query
-          description: With `true`, each key of the page is read, and its entry has its value. The page ends at about 2 MiB of values.
+          description: With `true`, each entry has its value. The page ends at about 2 MiB of values.
           schema: { type: boolean }
         - $ref: "#/components/parameters/r"
         - $ref: "#/components/parameters/w"

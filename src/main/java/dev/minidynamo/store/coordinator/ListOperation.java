@@ -28,8 +28,9 @@ import java.util.function.Consumer;
  *   <li>Every node that is up says whether it has all its data, and then returns its next keys.
  *       {@link ListRound} decides when enough of them have answered.
  *   <li>An ordinary {@link Get} decides about each key on which the owners do not agree, because
- *       one of them may have missed a write or a delete. It also reads every cart, every key of a
- *       strict list, and every key whose value the client wants.
+ *       one of them may have missed a write or a delete. It also reads every cart, and every key of
+ *       a strict list. If the owners agree, their pages are the answers of a read, and one of them
+ *       is asked for the value if the client wants it.
  * </ol>
  *
  * <p>Each message and each read has the client's timeout. If the reads take longer than that
@@ -40,6 +41,10 @@ final class ListOperation {
     /** The approximate memory of an entry of a page, without its key. */
     private static final int ENTRY_BYTES = 100;
 
+    /** After this time, the other owners are asked for a value too. */
+    private static final long FETCH_MILLIS = 400;
+
+    private final NodeId self;
     private final boolean withValues;
     private final OperationOptions options;
     private final QuorumCoordinator coordinator;
@@ -61,6 +66,7 @@ final class ListOperation {
     private long ringFingerprint;
 
     ListOperation(
+            NodeId self,
             Request.Scan request,
             boolean withValues,
             OperationOptions options,
@@ -73,6 +79,7 @@ final class ListOperation {
             OperationWindow window,
             BytesInFlight.Share memory,
             Consumer<ListOutcome> done) {
+        this.self = self;
         this.request = request;
         this.withValues = withValues;
         this.options = options;
@@ -225,7 +232,7 @@ final class ListOperation {
                     break;
                 }
                 hold(entry);
-                if (needsRead(candidates.get(i))) {
+                if (withValues || !isSettled(candidates.get(i))) {
                     open++;
                     reads.accept(new Read(i));
                 } else {
@@ -235,13 +242,12 @@ final class ListOperation {
             endOne();
         }
 
-        /** Equal entries of a cart do not show that the owners have the same values. */
-        private boolean needsRead(Candidate candidate) {
-            return withValues
-                    || options.mode() == QuorumMode.STRICT
-                    || !candidate.agreed()
-                    || candidate.entry().deadSinceMillis() <= versionSource.nowMillis()
-                    || ring.keepsSiblings(candidate.entry().key());
+        /** Whether the pages decide a key. Equal entries of a cart can stand for other values. */
+        private boolean isSettled(Candidate candidate) {
+            return candidate.agreeing() != null
+                    && options.mode() != QuorumMode.STRICT
+                    && candidate.entry().deadSinceMillis() > versionSource.nowMillis()
+                    && !ring.keepsSiblings(candidate.entry().key());
         }
 
         /** The read of one candidate. The first one is never left out, so each page advances. */
@@ -265,28 +271,68 @@ final class ListOperation {
                     endOne();
                     return;
                 }
-                Key key = candidates.get(index).entry().key();
+                Runnable ended =
+                        () -> {
+                            end.run();
+                            endOne();
+                        };
+                Candidate candidate = candidates.get(index);
+                if (isSettled(candidate)) {
+                    fetch(candidate, ended);
+                } else {
+                    get(candidate.entry().key(), ended);
+                }
+            }
+
+            /** Asks one owner for the agreed version. Any other answer needs a whole read. */
+            private void fetch(Candidate candidate, Runnable ended) {
+                PageEntry entry = candidate.entry();
+                Key key = entry.key();
+                transport.send(
+                        ring.isOwner(self, key)
+                                ? self
+                                : Objects.requireNonNull(candidate.agreeing()),
+                        new Request.Read(key, /* known= */ null, /* hints= */ true),
+                        Transport.Priority.CLIENT,
+                        Math.min(options.timeoutMillis(), FETCH_MILLIS),
+                        reply -> {
+                            if (reply instanceof Reply.Found(Cell.Live cell)
+                                    && cell.version().equals(entry.version())) {
+                                decide(entry, List.of(cell));
+                                ended.run();
+                            } else {
+                                get(key, ended);
+                            }
+                        });
+            }
+
+            private void get(Key key, Runnable ended) {
                 coordinator.get(
                         key,
                         readOptions,
                         outcome -> {
-                            end.run();
-                            record(key, outcome);
-                            endOne();
+                            if (outcome
+                                    instanceof
+                                    ReadOutcome.Unavailable(var why, int got, int needed, _)) {
+                                String reason = "the key " + key + " cannot be read: " + why;
+                                failure = new ListOutcome.Unavailable(reason, got, needed);
+                            } else {
+                                decide(
+                                        entryOf(key, outcome),
+                                        withValues ? outcome.values() : List.of());
+                            }
+                            ended.run();
                         });
             }
 
-            private void record(Key key, ReadOutcome outcome) {
-                if (outcome instanceof ReadOutcome.Unavailable(var why, int got, int needed, _)) {
-                    String reason = "the key " + key + " cannot be read: " + why;
-                    failure = new ListOutcome.Unavailable(reason, got, needed);
-                } else if (!withValues) {
-                    decided[index] = new Decided(entryOf(key, outcome), List.of());
-                } else if (index == 0 || valueBytes <= window.maxBytes()) {
-                    // Values may have grown since the nodes listed their sizes.
-                    valueBytes += outcome.valueBytes();
-                    memory.add(outcome.valueBytes());
-                    decided[index] = new Decided(entryOf(key, outcome), outcome.values());
+            /** Values may have grown since the nodes listed their sizes. */
+            private void decide(@Nullable PageEntry entry, List<Cell.Live> values) {
+                if (index == 0 || valueBytes <= window.maxBytes()) {
+                    for (Cell.Live value : values) {
+                        valueBytes += value.valueBytes();
+                        memory.add(value.valueBytes());
+                    }
+                    decided[index] = new Decided(entry, values);
                 }
             }
         }

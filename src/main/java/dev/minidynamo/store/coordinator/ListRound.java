@@ -34,9 +34,10 @@ final class ListRound {
     /**
      * A key for which some node has a value.
      *
-     * @param agreed whether at least R owners have answered, and all of them with this entry
+     * @param agreeing one of the owners if at least R of them have answered, all with this entry;
+     *     otherwise null
      */
-    record Candidate(PageEntry entry, boolean agreed) {}
+    record Candidate(PageEntry entry, @Nullable NodeId agreeing) {}
 
     /** The candidates of a page in key order, and the key after which the next page begins. */
     record Candidates(List<Candidate> keys, @Nullable Key next) {}
@@ -138,6 +139,7 @@ final class ListRound {
         PreferenceList nodes = ring.preferenceList(key);
         PageEntry any = null;
         PageEntry ofOwners = null;
+        NodeId owner = null;
         int owners = 0;
         int alike = 0;
         for (Cursor cursor : cursors) {
@@ -145,13 +147,14 @@ final class ListRound {
             any = entry == null ? any : entry;
             if (nodes.isOwner(cursor.node)) {
                 ofOwners = ofOwners == null ? entry : ofOwners;
+                owner = cursor.node;
                 owners++;
                 alike += entry != null && entry.equals(ofOwners) ? 1 : 0;
             }
         }
         return new Candidate(
                 Objects.requireNonNull(ofOwners == null ? any : ofOwners),
-                alike == owners && owners >= options.quorum());
+                alike == owners && owners >= options.quorum() ? owner : null);
     }
 
     /** A position in the page of one node. */

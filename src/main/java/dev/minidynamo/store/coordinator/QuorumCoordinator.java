@@ -227,6 +227,7 @@ public class QuorumCoordinator {
                     done.accept(outcome);
                 };
         new ListOperation(
+                        self,
                         page,
                         withValues,
                         options,
