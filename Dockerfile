@@ -2,6 +2,7 @@
 # MVNW_REPOURL: the URL of a Maven repository from which to download Maven, if Apache's servers
 # cannot be reached.
 # VERSION: the version of a release.
+# COMMIT: the commit of the sources, whose history is not copied into the build.
 
 FROM eclipse-temurin:25-jdk AS build
 ARG MVNW_REPOURL
@@ -19,7 +20,8 @@ COPY src/ src/
 COPY course/Dynamo.java course/Carts.java course/
 COPY docs/course.md docs/
 ARG VERSION
-RUN sh mvnw --batch-mode -q -Dmaven.test.skip=true ${VERSION:+-Drevision=$VERSION} package \
+ARG COMMIT
+RUN sh mvnw --batch-mode -q -Dmaven.test.skip=true ${VERSION:+-Drevision=$VERSION} ${COMMIT:+-Dgit.commit.id.abbrev=$COMMIT} package \
     && java -Djarmode=tools -jar target/mini-dynamo.jar extract --layers --destination /layers
 # A Java runtime with only the modules that the program uses.
 RUN jlink --add-modules java.se,jdk.management,jdk.unsupported --strip-java-debug-attributes --no-header-files --no-man-pages \

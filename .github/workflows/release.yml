@@ -30,7 +30,7 @@ jobs:
       - uses: actions/checkout@v6
       - run: .ci/release-kind "$GITHUB_REF_NAME"
       - run: echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-${{ matrix.architecture }}" >>"$GITHUB_ENV"
-      - run: docker build --build-arg "VERSION=${GITHUB_REF_NAME#v}" --tag "$IMAGE" .
+      - run: docker build --build-arg "VERSION=${GITHUB_REF_NAME#v}" --build-arg "COMMIT=$(git rev-parse HEAD | cut -c 1-8)" --tag "$IMAGE" .
       - run: .ci/test-image "$IMAGE" "${GITHUB_REF_NAME#v}"
       - run: echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
         env:

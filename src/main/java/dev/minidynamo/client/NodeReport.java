@@ -22,6 +22,8 @@ import java.util.Objects;
 /**
  * {@code /debug/status}: the state of a node.
  *
+ * @param version null if the node does not report it
+ * @param commit the commit of the node's build; null if it is unknown
  * @param ringEpoch the epoch of the ring, which grows with each change
  * @param links the active link faults, by peer
  * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
@@ -31,7 +33,8 @@ import java.util.Objects;
 public record NodeReport(
         NodeId node,
         String cluster,
-        String version,
+        @Nullable String version,
+        @Nullable String commit,
         long startedMillis,
         boolean synchronised,
         String ringFingerprint,
@@ -56,6 +59,11 @@ public record NodeReport(
     public record Link(boolean drop, int delayMillis, int lossPercent, long leftMillis) {
 
         public static final Link CUT = new Link(true, 0, 0, 0);
+    }
+
+    /** Returns the version that the node runs, or null if it does not report one. */
+    public @Nullable BuildVersion build() {
+        return version == null ? null : new BuildVersion(version, commit);
     }
 
     /** Returns the ranges of set bits, each as its first and last bit. */

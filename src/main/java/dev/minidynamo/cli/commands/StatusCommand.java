@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.BuildVersion;
+import java.util.Objects;
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
@@ -25,12 +27,15 @@ import java.util.Set;
         name = "status",
         description =
                 "Shows the state of every node: whether it answers, its hints, the keys it has"
-                        + " pulled from other replicas, and the size of its log.")
+                        + " pulled from other replicas, the size of its log, and its version.")
 public final class StatusCommand extends AbstractRingCommand {
 
     private static final int UNAUTHORIZED = 401;
     private static final String RING_OF_NODE = "/debug/ring";
     private static final String NO_ANSWER = "no answer";
+
+    /** What {@code --json} prints. */
+    record Result(List<Map<String, @Nullable Object>> nodes, boolean versionsDiffer) {}
 
     private boolean unauthorized;
 
@@ -50,13 +55,22 @@ public final class StatusCommand extends AbstractRingCommand {
         }
         List<String> hidden = hiddenNodes(client, nodes, reports.keySet());
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+        Map<String, BuildVersion> versions = new LinkedHashMap<>();
         nodes.forEach((url, id) -> {
             String state =
                     hidden.contains(id) ? NodeCondition.UP.word() : state(client, id, url, reports);
-            rows.add(row(id, url, state, reports.get(url)));
+            NodeReport report = reports.get(url);
+            rows.add(row(id, url, state, report));
+            if (report != null && report.build() != null) {
+                versions.put(id, report.build());
+            }
         });
-        json(Map.of("nodes", rows));
+        String difference = BuildVersion.difference(versions);
+        json(new Result(rows, difference != null));
         printTable(rows);
+        if (difference != null) {
+            printLine("The versions differ: " + difference + ".");
+        }
         if (!hidden.isEmpty()) {
             printLine(
                     "Only other nodes reach %s. For the missing figures, list every node in --url, such as --url=9001,9002,9003."
@@ -147,6 +161,7 @@ public final class StatusCommand extends AbstractRingCommand {
         row.put("hints", report == null ? null : report.hints().count());
         row.put("pulled", report == null ? null : report.antiEntropy().totalPulled());
         row.put("logBytes", report == null ? null : report.store().log().bytes());
+        row.put("version", report == null ? null : Objects.toString(report.build(), "unknown"));
         return row;
     }
 
@@ -197,8 +212,8 @@ public final class StatusCommand extends AbstractRingCommand {
         String format =
                 columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
                         + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
-                        + "%-12s %8s %12s %12s";
-        printLine(format.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
+                        + "%-12s %8s %12s %12s  %s";
+        printLine(format.formatted("node", "address", "state", "hints", "pulled", "log bytes", "version"));
         for (Map<String, @Nullable Object> row : rows) {
             Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
             printLine(format.formatted(cells));

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.client.BuildVersion;
 import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.jspecify.annotations.Nullable;
@@ -27,14 +28,16 @@ abstract class AbstractServerCommand implements Callable<Integer> {
     /** Properties of Spring Boot, such as {@code --server.port=8090}, and mistyped flags. */
     @Unmatched private List<String> unmatched = new ArrayList<>();
 
-    /** Prints the version of the program, which the build writes into the jar, and of Java. */
+    /** Prints the version of the program and of Java. */
     static final class Version implements IVersionProvider {
 
         @Override
         public String[] getVersion() {
-            String version = Version.class.getPackage().getImplementationVersion();
-            String known = version == null ? "development" : version;
-            return new String[] {"Mini Dynamo " + known + ", Java " + Runtime.version()};
+            BuildVersion build = BuildVersion.ofThisProgram();
+            String commit = build.commit() == null ? "" : ", commit " + build.commit();
+            return new String[] {
+                "Mini Dynamo " + build.number() + commit + ", Java " + Runtime.version()
+            };
         }
     }
 

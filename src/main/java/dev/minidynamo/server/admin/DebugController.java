@@ -1,5 +1,6 @@
 package dev.minidynamo.server.admin;
 
+import dev.minidynamo.client.BuildVersion;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
@@ -46,6 +47,7 @@ final class DebugController {
     /** As long as a read waits by default; a slower replica is shown as unreachable. */
     private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
 
+    private final BuildVersion build = BuildVersion.ofThisProgram();
     private final EventLoopCaller loopCaller;
     private final Node node;
     private final LinkFaults linkFaults;
@@ -66,13 +68,13 @@ final class DebugController {
 
     @GetMapping("/status")
     ResponseEntity<NodeReport> status() {
-        String version = DebugController.class.getPackage().getImplementationVersion();
         NodeStatus status = loopCaller.call(node::status);
         return json(
                 new NodeReport(
                         status.node(),
                         status.cluster(),
-                        version == null ? "development" : version,
+                        build.number(),
+                        build.commit(),
                         status.startedMillis(),
                         status.synchronised(),
                         status.ringFingerprint(),

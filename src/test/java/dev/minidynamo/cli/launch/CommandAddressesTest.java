@@ -45,9 +45,9 @@ class CommandAddressesTest extends CommandLineFixture {
 
             assertThat(table())
                     .startsWith(
-                            "n1 " + n1.uri() + " up 7 0 0",
-                            "n2 " + n2.uri() + " up 7 0 0",
-                            "n3 http://127.0.0.1:3 up - - -")
+                            "n1 " + n1.uri() + " up 7 0 0 unknown",
+                            "n2 " + n2.uri() + " up 7 0 0 unknown",
+                            "n3 http://127.0.0.1:3 up - - - -")
                     .last()
                     .asString()
                     .startsWith("Only other nodes reach n3.");
@@ -59,7 +59,7 @@ class CommandAddressesTest extends CommandLineFixture {
         try (KeyValueStub n1 = node("n1", false)) {
             assertThat(run("status", "--url=" + n1.uri())).isEqualTo(1);
         }
-        assertThat(table()).contains("n3 http://127.0.0.1:3 no answer - - -");
+        assertThat(table()).contains("n3 http://127.0.0.1:3 no answer - - - -");
     }
 
     @ParameterizedTest

@@ -1,7 +1,9 @@
 package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,6 +137,32 @@ class ObservedIT {
     @Test
     void infoTellsTheVersionTheNodeAndItsRing() {
         assertThat(body("/actuator/info")).contains("\"version\"", "\"n1\"", "\"ringFingerprint\"");
+    }
+
+    @Test
+    void infoStatusAndMetricsNameTheSameBuild() {
+        JsonNode info = JsonMapper.shared().readTree(body("/actuator/info"));
+        JsonNode status = JsonMapper.shared().readTree(body("/debug/status"));
+        String version = info.at("/build/version").asString();
+        String commit = info.at("/git/commit/id").asString("");
+
+        assertThat(status.path("version").asString()).isEqualTo(version);
+        assertThat(status.path("commit").asString("")).isEqualTo(commit);
+        assertThat(
+                        metric(
+                                "dynamo_build_info{commit=\"%s\",version=\"%s\"}"
+                                        .formatted(commit, version)))
+                .isOne();
+    }
+
+    @Test
+    void infoNamesTheCommitOfTheSources() throws IOException {
+        assumeThat(Path.of(".git", "HEAD")).exists();
+        String git = ExternalProgram.GIT.require().toString();
+        Process head = new ProcessBuilder(git, "rev-parse", "HEAD").start();
+        String commit = new String(head.getInputStream().readNBytes(8), StandardCharsets.US_ASCII);
+
+        assertThat(body("/actuator/info")).contains("\"commit\":{\"id\":\"" + commit + "\"}");
     }
 
     /** Fields are a released interface, and {@code /debug} is JSON whatever a client accepts. */
