@@ -96,11 +96,16 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         }
     }
 
+    /** Prints a line that contains text from a server, with its control characters escaped. */
+    final void printEscaped(String text) {
+        printLine(TerminalText.escape(text));
+    }
+
     /** Prints a value as JSON, if JSON was requested. */
     final void json(Object value) {
         if (json) {
             ObjectWriter indented = jsonWriter().with(SerializationFeature.INDENT_OUTPUT);
-            out().println(indented.writeValueAsString(value));
+            out().println(TerminalText.escapeJson(indented.writeValueAsString(value)));
         }
     }
 
@@ -127,7 +132,10 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     final void printError(String text) {
-        Objects.requireNonNull(spec).commandLine().getErr().println("mini-dynamo: " + text);
+        Objects.requireNonNull(spec)
+                .commandLine()
+                .getErr()
+                .println("mini-dynamo: " + TerminalText.escape(text));
     }
 
     /** Whether the user has given this option. Otherwise it has its default value. */

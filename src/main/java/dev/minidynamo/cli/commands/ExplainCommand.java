@@ -44,12 +44,12 @@ public final class ExplainCommand extends AbstractKeyCommand {
 
     private void printValue(String name, JsonNode value, String indent) {
         if (value.isObject()) {
-            printLine(indent + name);
+            printEscaped(indent + name);
             printFields(value, indent + INDENT);
         } else if (value.isArray()) {
             printList(name, value, indent);
         } else {
-            printLine(indent + name + ": " + FailoverClient.scalar(value));
+            printEscaped(indent + name + ": " + FailoverClient.scalar(value));
         }
     }
 
@@ -61,11 +61,12 @@ public final class ExplainCommand extends AbstractKeyCommand {
             items.add(item.isValueNode() ? FailoverClient.scalar(item) : inline(item));
         }
         if (plain) {
-            printLine(indent + name + ": " + (items.isEmpty() ? "none" : String.join(", ", items)));
+            printEscaped(
+                    indent + name + ": " + (items.isEmpty() ? "none" : String.join(", ", items)));
             return;
         }
-        printLine(indent + name);
-        items.forEach(text -> printLine(indent + INDENT + text));
+        printEscaped(indent + name);
+        items.forEach(text -> printEscaped(indent + INDENT + text));
     }
 
     private static String inline(JsonNode item) {

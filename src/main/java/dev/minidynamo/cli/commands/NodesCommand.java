@@ -27,9 +27,9 @@ public final class NodesCommand extends AbstractRingCommand {
                 columnOf(ring.nodes().stream().map(MembersReport.Node::id), 6)
                         + columnOf(ring.nodes().stream().map(MembersReport.Node::addr), 28)
                         + "%7s  %-10s %s";
-        printLine(row.formatted("node", "address", "share", "state", "left to move"));
+        printEscaped(row.formatted("node", "address", "share", "state", "left to move"));
         for (MembersReport.Node node : ring.nodes()) {
-            printLine(
+            printEscaped(
                     row.formatted(
                             node.id(),
                             node.addr(),

@@ -73,11 +73,12 @@ public final class ScenarioCommand extends AbstractClientCommand {
             String state = report.path("state").asString("");
             if (!state.equals("running")) {
                 json(report);
-                printLine(state + ": " + report.path("verdict").asString(""));
+                printEscaped(state + ": " + report.path("verdict").asString(""));
                 return state.equals("passed") ? OK : FAILED;
             }
             String currentStep = report.path("steps").path(shown).path("title").asString("...");
-            progress.text("running (%d done): %s".formatted(shown, currentStep));
+            progress.text(
+                    "running (%d done): %s".formatted(shown, TerminalText.escape(currentStep)));
             Thread.sleep(POLL_INTERVAL_MILLIS);
         }
     }
@@ -92,8 +93,8 @@ public final class ScenarioCommand extends AbstractClientCommand {
                 && !steps.get(next).path("state").asString("").equals("RUNNING")) {
             JsonNode step = steps.get(next);
             String state = step.path("state").asString("");
-            printLine("%-7s %s".formatted(state, step.path("title").asString("")));
-            step.path("evidence").forEach(fact -> printLine("        " + fact.asString("")));
+            printEscaped("%-7s %s".formatted(state, step.path("title").asString("")));
+            step.path("evidence").forEach(fact -> printEscaped("        " + fact.asString("")));
             next++;
         }
         return next;

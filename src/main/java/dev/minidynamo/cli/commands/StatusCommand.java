@@ -1,7 +1,6 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.BuildVersion;
-import java.util.Objects;
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** {@code status}: shows the state of each node on one line. */
@@ -69,10 +69,10 @@ public final class StatusCommand extends AbstractRingCommand {
         json(new Result(rows, difference != null));
         printTable(rows);
         if (difference != null) {
-            printLine("The versions differ: " + difference + ".");
+            printEscaped("The versions differ: " + difference + ".");
         }
         if (!hidden.isEmpty()) {
-            printLine(
+            printEscaped(
                     "Only other nodes reach %s. For the missing figures, list every node in --url, such as --url=9001,9002,9003."
                             .formatted(String.join(", ", hidden)));
         }
@@ -213,10 +213,12 @@ public final class StatusCommand extends AbstractRingCommand {
                 columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
                         + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
                         + "%-12s %8s %12s %12s  %s";
-        printLine(format.formatted("node", "address", "state", "hints", "pulled", "log bytes", "version"));
+        printEscaped(
+                format.formatted(
+                        "node", "address", "state", "hints", "pulled", "log bytes", "version"));
         for (Map<String, @Nullable Object> row : rows) {
             Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
-            printLine(format.formatted(cells));
+            printEscaped(format.formatted(cells));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.store.storage.ForeignDirectoryException;
@@ -58,12 +59,16 @@ public final class CommandErrorPrinter
     static int print(Exception failure, PrintWriter err) {
         CommandException expected = expected(failure);
         if (expected != null) {
-            err.println("mini-dynamo: " + withMaven(expected.sentence()));
+            printSentence(expected.sentence(), err);
         } else {
             failure.printStackTrace(err);
             err.flush();
         }
         return expected == null ? CommandException.UNAVAILABLE : expected.exitStatus();
+    }
+
+    private static void printSentence(String sentence, PrintWriter err) {
+        err.println("mini-dynamo: " + TerminalText.escape(withMaven(sentence)));
     }
 
     /** Adds to advice that names a flag how to pass it if Maven runs the program. */
@@ -77,8 +82,7 @@ public final class CommandErrorPrinter
 
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {
-        PrintWriter err = error.getCommandLine().getErr();
-        err.println("mini-dynamo: " + withMaven(sentence(error)));
+        printSentence(sentence(error), error.getCommandLine().getErr());
         return CommandException.USAGE;
     }
 
