@@ -67,6 +67,7 @@ public final class LegacyReplicaController {
      * @param value the value in Base64
      * @param ts the hybrid timestamp; by default the node's current time
      * @param writer_id the writer; by default this node
+     * @param deleted the first version's name of {@code tombstone}; answers omit it if it is false
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record RecordBody(
@@ -75,7 +76,8 @@ public final class LegacyReplicaController {
             @Nullable String value,
             @Nullable Long ts,
             @Nullable String writer_id,
-            boolean tombstone) {}
+            boolean tombstone,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deleted) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Found(boolean found, @Nullable RecordBody record) {}
@@ -107,7 +109,7 @@ public final class LegacyReplicaController {
         Key key = key(body.key());
         Version version = version(body.ts(), body.writer_id());
         Cell cell =
-                body.tombstone()
+                body.tombstone() || body.deleted()
                         ? new Cell.Tombstone(version)
                         : new Cell.Live(
                                 version,
@@ -171,13 +173,15 @@ public final class LegacyReplicaController {
 
     private static RecordBody record(Key key, Cell cell) {
         byte[] value = cell instanceof Cell.Live live ? live.value() : new byte[0];
+        boolean deleted = cell instanceof Cell.Tombstone;
         return new RecordBody(
                 null,
                 key.toString(),
                 Base64.getEncoder().encodeToString(value),
                 cell.version().timestamp(),
                 cell.version().writer().value(),
-                cell instanceof Cell.Tombstone);
+                deleted,
+                deleted);
     }
 
     private static Key key(@Nullable String text) {
