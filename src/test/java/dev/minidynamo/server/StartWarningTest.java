@@ -1,10 +1,17 @@
 package dev.minidynamo.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.minidynamo.cli.launch.CommandErrorPrinter;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -18,5 +25,48 @@ class StartWarningTest {
         SpringApplication.run(NodeTestApplication.class, "--dynamo.api-token=t0ken").close();
 
         assertThat(log).contains("The API token is set, but no secret", "DYNAMO_SECRET");
+    }
+
+    @Test
+    void theStartNamesTheManagementPropertiesThatANodeDoesNotSupport(CapturedOutput log) {
+        SpringApplication.run(
+                        NodeTestApplication.class,
+                        "--management.server.port=1",
+                        "--management.endpoints.web.exposure.include=health,heapdump",
+                        "--management.endpoints.web.base-path=/",
+                        "--management.prometheus.metrics.export.enabled=false")
+                .close();
+
+        assertThat(log)
+                .contains(
+                        "A node does not support management.server.port, the endpoint heapdump.",
+                        "/health is a route of the node itself.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "management.endpoint.health.show-details=maybe, management.endpoint.health.show-details is"
+            + " not valid",
+        "management.endpoints.web.base-path=manage, must start with '/'",
+        "management.endpoints.web.base-path=/swagger-ui, a path that a node does not use itself"
+    })
+    void aWrongManagementPropertyEndsTheStart(String property, String sentence) {
+        Throwable failure =
+                catchThrowable(() ->
+                        SpringApplication.run(NodeTestApplication.class, "--" + property).close());
+
+        assertThat(CommandErrorPrinter.expected(failure)).hasMessageContaining(sentence);
+    }
+
+    @Test
+    void theHistogramOfLatenciesCanBeSwitchedOff() {
+        try (var node =
+                SpringApplication.run(
+                        NodeTestApplication.class,
+                        "--management.metrics.enable.dynamo.operation=false")) {
+            assertThat(node.getBean(PrometheusMeterRegistry.class).scrape())
+                    .contains("dynamo_keys")
+                    .doesNotContain("dynamo_operation_latency");
+        }
     }
 }

@@ -7,7 +7,9 @@ import dev.minidynamo.store.storage.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -160,6 +162,12 @@ public final class CommandErrorPrinter
                                     + e.getProblem()
                                     + describePosition(e)
                                     + ".";
+                    case BindException e when isRefusedValue(e) ->
+                            "%s is not valid: %s."
+                                    .formatted(
+                                            e.getName(),
+                                            NestedExceptionUtils.getMostSpecificCause(e)
+                                                    .getMessage());
                     case CharacterCodingException _ -> "application.yaml is not UTF-8.";
                     case InvalidPathException e ->
                             "the path \"%s\" is not valid (%s); if the locale does not support its characters, set LC_ALL=C.UTF-8."
@@ -170,6 +178,12 @@ public final class CommandErrorPrinter
                     default -> null;
                 };
         return sentence == null ? null : new CommandException(sentence);
+    }
+
+    /** Whether Spring has refused the value of a property, and no cause has a better sentence. */
+    private static boolean isRefusedValue(BindException e) {
+        Throwable cause = e.getCause();
+        return cause != null && expected(cause) == null;
     }
 
     private static String describePosition(MarkedYAMLException e) {

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
 
+import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -27,6 +28,7 @@ class CommonConfiguration {
 
     /** Adds the commit to {@code /actuator/info}, in the place where Spring Boot shows it. */
     @Bean
+    @ConditionalOnEnabledInfoContributor("git")
     InfoContributor commitInfo() {
         String commit = BuildVersion.ofThisProgram().commit();
         return info -> {

@@ -7,8 +7,10 @@ import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
@@ -126,6 +128,7 @@ public final class NodeApplication {
                 .ifPresent(LOG::warn);
         warnOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
+        checkActuator(context.getEnvironment());
         ListenAddressResolver.set(context, listen, tls);
         return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
     }
@@ -136,6 +139,20 @@ public final class NodeApplication {
             LOG.warn(
                     "The API token is set, but no secret. Without the token, values can still be"
                             + " read and changed under /internal. Set DYNAMO_SECRET too.");
+        }
+    }
+
+    private static void checkActuator(ConfigurableEnvironment environment) {
+        List<String> unsupported = ManagementSettings.unsupported(environment);
+        if (!unsupported.isEmpty()) {
+            LOG.warn("A node does not support {}.", String.join(", ", unsupported));
+        }
+        ActuatorPaths paths = ActuatorPaths.of(environment);
+        paths.requireGuardedOnNode();
+        if (paths.health().equals("/health")) {
+            LOG.warn(
+                    "/health is a route of the node itself. To reach the health of Actuator, set"
+                        + " management.endpoints.web.path-mapping.health.");
         }
     }
 

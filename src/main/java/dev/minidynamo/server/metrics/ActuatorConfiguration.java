@@ -1,5 +1,6 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.store.Node;
@@ -8,13 +9,17 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.beans.BeansEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
+import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledInfoContributor;
 import org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.scheduling.ScheduledTasksEndpointAutoConfiguration;
@@ -22,8 +27,11 @@ import org.springframework.boot.actuate.endpoint.web.EndpointLinksResolver;
 import org.springframework.boot.actuate.endpoint.web.EndpointMapping;
 import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
@@ -35,12 +43,15 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsEndpoint
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.jvm.JvmMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.system.SystemMetricsAutoConfiguration;
+import org.springframework.boot.webmvc.actuate.endpoint.web.AdditionalHealthEndpointPathsWebMvcHandlerMapping;
 import org.springframework.boot.webmvc.actuate.endpoint.web.WebMvcEndpointHandlerMapping;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.servlet.HandlerExecutionChain;
 import org.springframework.web.servlet.HandlerMapping;
 
 import java.util.List;
@@ -49,8 +60,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The health and metrics of a node. These beans are created when {@code /actuator} is first asked,
- * or when another bean needs one of them, because they would make every start much slower.
+ * The health and metrics of a node. These beans are created when a request or another bean first
+ * needs one of them, because they would make every start much slower. If the user has configured
+ * them, they are created at the start, so that a wrong value ends it.
  */
 @Configuration(proxyBeanMethods = false)
 @Lazy
@@ -75,14 +87,15 @@ import java.util.regex.Pattern;
 })
 class ActuatorConfiguration {
 
-    private static final String PATH = "/actuator";
-
     /** Finds a package of Actuator in the name of a class or of its file. */
     private static final Pattern ACTUATOR_CLASS =
             Pattern.compile("org[./]springframework[./]boot[./](actuate|health|micrometer)");
 
     @Bean
-    static BeanFactoryPostProcessor lazyActuator() {
+    static BeanFactoryPostProcessor lazyActuator(ConfigurableEnvironment environment) {
+        if (ManagementSettings.areCustomised(environment)) {
+            return _ -> {};
+        }
         return beans -> {
             for (String name : beans.getBeanDefinitionNames()) {
                 BeanDefinition bean = beans.getBeanDefinition(name);
@@ -93,36 +106,65 @@ class ActuatorConfiguration {
         };
     }
 
-    /** Stands in for Actuator's own mapping, which the servlet would create at its start. */
+    /**
+     * Stands in for Actuator's own mappings, which the servlet would create at its start and ask
+     * before that of the keys. It gets only the requests that no controller takes.
+     */
     @Bean
     HandlerMapping actuatorMapping(ApplicationContext context) {
-        Supplier<HandlerMapping> endpoints = SingletonSupplier.of(() -> endpointMapping(context));
-        return request ->
-                request.getRequestURI().startsWith(request.getContextPath() + PATH)
-                        ? endpoints.get().getHandler(request)
-                        : null;
+        Supplier<List<HandlerMapping>> mappings =
+                SingletonSupplier.of(
+                        () -> List.of(endpointMapping(context), probeMapping(context)));
+        return request -> {
+            for (HandlerMapping mapping : mappings.get()) {
+                HandlerExecutionChain handler = mapping.getHandler(request);
+                if (handler != null) {
+                    return handler;
+                }
+            }
+            return null;
+        };
     }
 
     private static HandlerMapping endpointMapping(ApplicationContext context) {
         var endpoints = context.getBean(WebEndpointsSupplier.class).getEndpoints();
+        WebEndpointProperties web = context.getBean(WebEndpointProperties.class);
+        String base = web.getBasePath();
         WebMvcEndpointHandlerMapping mapping =
                 new WebMvcEndpointHandlerMapping(
-                        new EndpointMapping(PATH),
+                        new EndpointMapping(base),
                         endpoints,
                         context.getBean(EndpointMediaTypes.class),
                         null,
-                        new EndpointLinksResolver(endpoints, PATH),
-                        true);
+                        new EndpointLinksResolver(endpoints, base),
+                        web.getDiscovery().isEnabled() && !base.isEmpty());
         mapping.setApplicationContext(context);
         mapping.afterPropertiesSet();
         mapping.getHandlerMethods()
                 .forEach((route, links) -> {
-                    if (route.getPatternValues().contains(PATH)) { // also with a final slash
-                        var withSlash = route.mutate().paths(PATH + "/").build();
+                    if (route.getPatternValues().contains(base)) { // also with a final slash
+                        var withSlash = route.mutate().paths(base + "/").build();
                         mapping.registerMapping(withSlash, links.getBean(), links.getMethod());
                     }
                 });
         return mapping;
+    }
+
+    /** Returns the mapping of the additional paths of health groups, such as {@code /livez}. */
+    private static HandlerMapping probeMapping(ApplicationContext context) {
+        for (var endpoint : context.getBean(WebEndpointsSupplier.class).getEndpoints()) {
+            if (endpoint.getEndpointId().equals(HealthEndpoint.ID)) {
+                var groups =
+                        context.getBean(HealthEndpointGroups.class)
+                                .getAllWithAdditionalPath(WebServerNamespace.SERVER);
+                var mapping =
+                        new AdditionalHealthEndpointPathsWebMvcHandlerMapping(endpoint, groups);
+                mapping.setApplicationContext(context);
+                mapping.afterPropertiesSet();
+                return mapping;
+            }
+        }
+        return _ -> null;
     }
 
     @Bean
@@ -160,11 +202,17 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    MeterBinder latencyHistograms(NodeStatusSampler sampler, PrometheusRegistry prometheus) {
-        return _ -> prometheus.register(new LatencyHistograms(sampler));
+    MeterBinder latencyHistograms(
+            NodeStatusSampler sampler,
+            ObjectProvider<PrometheusRegistry> prometheus,
+            List<MeterFilter> filters) {
+        return _ ->
+                prometheus.ifAvailable(
+                        registry -> LatencyHistograms.register(registry, sampler, filters));
     }
 
     @Bean
+    @ConditionalOnEnabledInfoContributor("node")
     InfoContributor nodeInfo(Node node) {
         return builder ->
                 builder.withDetail(

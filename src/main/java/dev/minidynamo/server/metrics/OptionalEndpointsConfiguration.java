@@ -1,5 +1,7 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.server.config.ManagementSettings;
+
 import org.springframework.boot.actuate.autoconfigure.condition.ConditionsReportEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.context.properties.ConfigurationPropertiesReportEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.env.EnvironmentEndpointAutoConfiguration;
@@ -9,8 +11,6 @@ import org.springframework.boot.actuate.autoconfigure.management.ThreadDumpEndpo
 import org.springframework.boot.actuate.autoconfigure.sbom.SbomEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.web.mappings.MappingsEndpointAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.webmvc.autoconfigure.actuate.web.mappings.WebMvcMappingsAutoConfiguration;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -47,11 +47,7 @@ class OptionalEndpointsConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return !DEFAULT_ENDPOINTS.containsAll(
-                    Binder.get(context.getEnvironment())
-                            .bind(
-                                    "management.endpoints.web.exposure.include",
-                                    Bindable.setOf(String.class))
-                            .orElseGet(Set::of));
+                    ManagementSettings.exposedEndpoints(context.getEnvironment()));
         }
     }
 }

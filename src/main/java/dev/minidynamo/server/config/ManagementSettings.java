@@ -1,0 +1,106 @@
+package dev.minidynamo.server.config;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The properties {@code management.*} that the user has set. A node has only a part of Spring
+ * Boot's Actuator, so it does not obey all of them.
+ */
+public final class ManagementSettings {
+
+    private static final Pattern MANAGEMENT = Pattern.compile("(?i)management[._]");
+
+    /** A part of Spring's name for the source of the program's own defaults. */
+    private static final String DEFAULTS = "class path resource [application.properties]";
+
+    /** The beginnings of the names that a node obeys, after {@code management}. */
+    private static final List<String> SUPPORTED =
+            List.of(
+                    "defaults.metrics.export",
+                    "endpoint",
+                    "health.livenessstate",
+                    "health.ping",
+                    "health.readinessstate",
+                    "info",
+                    "metrics.enable",
+                    "metrics.system",
+                    "metrics.tags",
+                    "metrics.use-global-registry",
+                    "prometheus.metrics.export.enabled");
+
+    /** The exceptions from {@link #SUPPORTED}, besides the {@link #MISSING_ENDPOINTS}. */
+    private static final List<String> UNSUPPORTED =
+            List.of(
+                    "endpoints.jackson",
+                    "endpoints.jmx",
+                    "endpoints.web.cors",
+                    "info.build",
+                    "info.git.mode",
+                    "metrics.enable.http");
+
+    private static final List<String> MISSING_ENDPOINTS =
+            List.of("auditevents", "caches", "heapdump", "httpexchanges", "shutdown", "startup");
+
+    private ManagementSettings() {}
+
+    /** Whether the user has set a property that a node obeys. */
+    public static boolean areCustomised(ConfigurableEnvironment environment) {
+        return given(environment).stream().anyMatch(ManagementSettings::isSupported);
+    }
+
+    /** Returns the properties and the exposed endpoints that a node does not support. */
+    public static List<String> unsupported(ConfigurableEnvironment environment) {
+        List<String> names = new ArrayList<>(given(environment));
+        names.removeIf(ManagementSettings::isSupported);
+        exposedEndpoints(environment).stream()
+                .filter(MISSING_ENDPOINTS::contains)
+                .forEach(endpoint -> names.add("the endpoint " + endpoint));
+        return names;
+    }
+
+    public static Set<String> exposedEndpoints(Environment environment) {
+        return Binder.get(environment)
+                .bind("management.endpoints.web.exposure.include", Bindable.setOf(String.class))
+                .orElseGet(Set::of);
+    }
+
+    /** Returns the names as the user has spelled them. */
+    private static Set<String> given(ConfigurableEnvironment environment) {
+        Set<String> names = new TreeSet<>();
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (source instanceof EnumerablePropertySource<?> enumerable
+                    && !source.getName().contains(DEFAULTS)) {
+                names.addAll(List.of(enumerable.getPropertyNames()));
+            }
+        }
+        names.removeIf(name -> !MANAGEMENT.matcher(name).lookingAt());
+        return names;
+    }
+
+    private static boolean isSupported(String name) {
+        return SUPPORTED.stream().anyMatch(prefix -> begins(name, prefix))
+                && UNSUPPORTED.stream().noneMatch(prefix -> begins(name, prefix))
+                && MISSING_ENDPOINTS.stream().noneMatch(id -> begins(name, "endpoint." + id));
+    }
+
+    private static boolean begins(String name, String prefix) {
+        return normalise(name).startsWith(normalise("management." + prefix));
+    }
+
+    /** Returns a name without the differences between a property and its variable. */
+    private static String normalise(String name) {
+        return name.replaceAll("[-_.\\[]", "").toLowerCase(Locale.ROOT);
+    }
+}

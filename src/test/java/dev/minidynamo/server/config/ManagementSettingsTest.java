@@ -1,0 +1,33 @@
+package dev.minidynamo.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
+
+import java.util.List;
+
+class ManagementSettingsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "management.endpoints.web.base-path, true",
+        "MANAGEMENT_ENDPOINTS_WEB_BASEPATH, true",
+        "management.metrics.useGlobalRegistry, true",
+        "management.endpoint.loggers.access, true",
+        "MANAGEMENT_SERVER_PORT, false",
+        "management.endpoint.shutdown.access, false",
+        "management.endpoints.web.cors.allowed-origins[0], false",
+        "management.health.diskspace.enabled, false",
+        "management.metrics.enable[http.server.requests], false",
+        "management.metrics.distribution.slo.dynamo, false"
+    })
+    void aPropertyIsEitherObeyedOrNamed(String name, boolean obeyed) {
+        MockEnvironment environment = new MockEnvironment().withProperty(name, "true");
+
+        assertThat(ManagementSettings.areCustomised(environment)).isEqualTo(obeyed);
+        assertThat(ManagementSettings.unsupported(environment))
+                .isEqualTo(obeyed ? List.of() : List.of(name));
+    }
+}
