@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.process;
 
+import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.ProblemException;
@@ -35,7 +36,8 @@ import java.util.function.Function;
  * accepted.
  *
  * <p>The checks depend on the kind of this process, not on the path. A path can be written in many
- * ways, and a filter that interprets it differently from the server would leave gaps. Requests for
+ * ways, and a filter that interprets it differently from the server would leave gaps. The only
+ * exception are the probes, which need no secret if their path is written exactly. Requests for
  * {@code /kv} do not reach the servlets; the proxy calls {@link #checkRequestForKeys} for them.
  */
 @Order(Ordered.LOWEST_PRECEDENCE - 1) // runs before filters that have no order
@@ -63,6 +65,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     private final ServerKind kind;
     private final List<String> secrets;
     private final HostAndOriginCheck hosts;
+    private Set<String> probePaths = Set.of();
 
     /**
      * Creates a filter that accepts the host names {@code hosts} (without ports), localhost and all
@@ -77,11 +80,18 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     }
 
     @Override
+    protected void initFilterBean() {
+        probePaths = ActuatorPaths.of(getEnvironment()).probes();
+    }
+
+    @Override
     protected void doFilterInternal(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         try {
-            check(request.getMethod(), request::getHeader, sentHost(request));
+            if (!(needsSecret() && isProbe(request))) {
+                check(request.getMethod(), request::getHeader, sentHost(request));
+            }
         } catch (ProblemException refusal) {
             refusal.send(response);
             return;
@@ -123,6 +133,13 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
                     "Requests that change something need an Origin header with the address of this"
                             + " server, or the secret as a bearer token.");
         }
+    }
+
+    private boolean isProbe(HttpServletRequest request) {
+        return isSafe(request.getMethod())
+                && probePaths.stream()
+                        .anyMatch(path ->
+                                request.getRequestURI().equals(request.getContextPath() + path));
     }
 
     /** Whether requests with this method change nothing. */

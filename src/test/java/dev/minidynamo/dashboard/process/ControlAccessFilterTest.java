@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -152,6 +153,37 @@ class ControlAccessFilterTest {
         wrong.addHeader("Origin", "http://dashboard.example");
         wrong.addHeader("Authorization", password("guess"));
         assertThat(answer(locked, "hush", wrong).getStatus()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /lab/manage/health/liveness, 200",
+        "HEAD, /lab/manage/health/readiness, 200",
+        "GET, /lab/livez, 200",
+        "GET, /lab/readyz, 200",
+        "POST, /lab/livez, 401",
+        "GET, /lab/livez/../keys, 401",
+        "GET, /lab/manage/health, 401",
+        "GET, /lab/manage/prometheus, 401"
+    })
+    void onlyTheProbesOfADashboardOnTheNetworkArePublic(String method, String path, int status)
+            throws Exception {
+        ControlAccessFilter filter =
+                new ControlAccessFilter(
+                        ControlAccessFilter.ServerKind.LOCKED_DASHBOARD, List.of("hush"), Set.of());
+        filter.setEnvironment(
+                new MockEnvironment()
+                        .withProperty("management.endpoints.web.base-path", "/manage")
+                        .withProperty(
+                                "management.endpoint.health.probes.add-additional-paths", "true"));
+        filter.afterPropertiesSet();
+        MockHttpServletRequest request = request(method, path, "dashboard.example");
+        request.setContextPath("/lab");
+        MockHttpServletResponse response = new MockHttpServletResponse();
+
+        filter.doFilter(request, response, new MockFilterChain());
+
+        assertThat(response.getStatus()).isEqualTo(status);
     }
 
     @Test
