@@ -103,6 +103,9 @@ public final class MainCommand extends AbstractServerCommand {
     private static int execute(Class<?> dashboard, String... args) {
         if (UnpackedProgramLoader.startsServer(args)) {
             NonBlockingStdout.install();
+            // Spring Boot's devtools would call main again, with Spring's arguments instead of
+            // ours, while the nodes of the first call still have their ports.
+            System.setProperty("spring.devtools.restart.enabled", "false");
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");

@@ -1,9 +1,11 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,49 @@ final class SettingWarnings {
                                         + " machine can see it. Set it in the environment or in"
                                         + " application.yaml."));
         return warnings;
+    }
+
+    /** Returns a warning for each setting that has no effect, or another one than it suggests. */
+    static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
+        List<String> warnings = new ArrayList<>();
+        if (settings.kvwal() != null) {
+            warnings.add(kvwalWarning(settings));
+        }
+        for (String name : List.of("hintwal", "kvsnap")) {
+            if (environment.containsProperty("dynamo." + name)) {
+                warnings.add(name + " is ignored; a node keeps all its files in its data folder.");
+            }
+        }
+        if (settings.otherSecret() != null && settings.secret() == null) {
+            warnings.add("other-secret is ignored, because secret is not set.");
+        }
+        if (ClassUtils.isPresent("org.springframework.boot.devtools.restart.Restarter", null)) {
+            warnings.add(
+                    "The automatic restart of devtools is off. Restart on the dashboard gives a"
+                        + " node the new classes.");
+        }
+        // Only flags count below. Variables and files are often shared with other processes.
+        List<String> flags = flags(environment).map(flag -> flag.replace("dynamo.", "")).toList();
+        if (flags.contains("--id") && flags.contains("--heap")) {
+            warnings.add("--heap is ignored with --id; give Java the option -Xmx instead.");
+        }
+        if (flags.contains("--id") && flags.contains("--read-only")) {
+            warnings.add("--read-only is ignored with --id; only a dashboard can be read-only.");
+        }
+        for (String flag : List.of("--zone", "--agent")) {
+            if (flags.contains(flag) && settings.join().isEmpty()) {
+                warnings.add(flag + " is ignored without --join; set it in nodes.json instead.");
+            }
+        }
+        return warnings;
+    }
+
+    private static String kvwalWarning(Settings settings) {
+        boolean oneNode = !settings.id().isEmpty() || !settings.node().isEmpty();
+        return oneNode && settings.dataDir() == null
+                ? "kvwal is \"%s\". A node writes no such file, but has its data folder beside it; data-dir chooses another one."
+                        .formatted(settings.kvwal())
+                : "kvwal is ignored; data-dir chooses the data folder.";
     }
 
     private static Stream<String> flags(ConfigurableEnvironment environment) {

@@ -49,6 +49,7 @@ interface SpringApplicationSetup {
         warnings.addAll(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
+        warnings.addAll(SettingWarnings.ofUnused(settings, context.getEnvironment()));
         if (!settings.supervised()) { // otherwise the parent process has shown them
             warnings.forEach(LOG::warn);
         }
