@@ -46,7 +46,7 @@ class StartWarningTest {
     @ParameterizedTest
     @CsvSource({
         "management.endpoint.health.show-details=maybe, management.endpoint.health.show-details is"
-            + " not valid",
+                + " not valid",
         "management.endpoints.web.base-path=manage, must start with '/'",
         "management.endpoints.web.base-path=/swagger-ui, a path that a node does not use itself"
     })

@@ -63,9 +63,15 @@ final class LocalCluster implements NewNodePlanner {
                     "--join is for a single node; also give its name, such as --id=n4.");
         }
         folders(settings).requireUnused();
+        boolean oldName =
+                EmptyClusterVariable.keepOldName(
+                        context.getEnvironment(),
+                        name -> folders(settings).newestRing(name) != null);
         ClusterConfig file = read(settings, context.getEnvironment());
         ClusterConfig members = lastMembers(settings, file);
-        NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, members);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        oldName ? flags.with(EmptyClusterVariable.FLAG) : flags, settings, members);
         NodeClient http =
                 DashboardCommand.listen(settings, "the dashboard", context).nodeClient(settings);
         LocalCluster local = new LocalCluster(nodes, settings, file);

@@ -152,7 +152,7 @@ public final class NodeApplication {
         if (paths.health().equals("/health")) {
             LOG.warn(
                     "/health is a route of the node itself. To reach the health of Actuator, set"
-                        + " management.endpoints.web.path-mapping.health.");
+                            + " management.endpoints.web.path-mapping.health.");
         }
     }
 

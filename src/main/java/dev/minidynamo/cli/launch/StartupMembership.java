@@ -52,6 +52,12 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             Settings settings,
             TlsSettings tls,
             ConfigurableEnvironment environment) {
+        EmptyClusterVariable.keepOldName(
+                environment,
+                cluster -> {
+                    Membership saved = NodeDataFolders.ring(settings.dataOf(id(name)));
+                    return saved != null && saved.config().cluster().equals(cluster);
+                });
         if (!settings.seeds().isEmpty()) {
             return joining(id(name), settings, tls, environment);
         }

@@ -113,6 +113,12 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
                 .anyMatch(property -> property.startsWith("--dynamo." + name + "="));
     }
 
+    /** Returns these flags and one more property, such as {@code --server.port=8090}. */
+    public CommandLineFlags with(String property) {
+        return new CommandLineFlags(
+                values, Stream.concat(properties.stream(), Stream.of(property)).toList());
+    }
+
     /** Returns the flags as Spring arguments, which take precedence over all other sources. */
     public String[] asSpringArguments() {
         values.forEach((name, value) -> {

@@ -1,0 +1,37 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.server.config.NodesFile;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+import java.util.Map;
+
+class EmptyClusterVariableTest {
+
+    /** The repository's nodes.json names the cluster "demo". */
+    @ParameterizedTest
+    @CsvSource({
+        "'', default, default",
+        "'', demo, demo",
+        ", default, demo",
+        "other, default, other"
+    })
+    void onlyDataUnderTheOldNameKeepsIt(String variable, String nameOfData, String name) {
+        ConfigurableEnvironment environment = new AbstractEnvironment() {};
+        Map<String, Object> variables =
+                variable == null ? Map.of() : Map.of("DYNAMO_CLUSTER", variable);
+        environment
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+
+        EmptyClusterVariable.keepOldName(environment, nameOfData::equals);
+
+        assertThat(NodesFile.read("nodes.json", environment).cluster()).isEqualTo(name);
+    }
+}
