@@ -22,6 +22,7 @@ import org.springframework.core.env.Environment;
 
 import picocli.CommandLine.Command;
 
+import java.util.List;
 import java.util.Set;
 
 /** {@code agent --node=n1}: runs a node as a child process, which a dashboard can control. */
@@ -99,9 +100,7 @@ final class AgentCommand extends AbstractServerCommand {
                         node,
                         settings.listenOr(node.address()),
                         settings.dataOf(node.id()),
-                        joins
-                                ? "--join=" + String.join(",", settings.join())
-                                : "--config=" + settings.config(),
+                        joins ? List.of("--join=" + String.join(",", settings.join())) : List.of(),
                         Boolean.TRUE.equals(settings.faultInjection())));
         return new Startup(launcher, launcher.start(tls.nodeClient(settings), null));
     }

@@ -23,6 +23,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,7 @@ final class LocalCluster implements NewNodePlanner {
                 SpringApplicationSetup.run(
                         dashboard,
                         flags,
+                        /* wholeCluster= */ true,
                         (settings, application) -> prepare(flags, settings, application));
         NodeProcessLauncher nodes =
                 Objects.requireNonNull(context.getBean(Startup.class).launcher());
@@ -155,21 +157,29 @@ final class LocalCluster implements NewNodePlanner {
     void planAll(ClusterConfig members) {
         for (Member node : members.nodes()) {
             if (configuredCluster.ids().contains(node.id())) {
-                launcher.add(plan(node, NodesFile.flag(settings.config(), configuredCluster)));
+                launcher.add(plan(node, sizeFlag()));
             } else if (Files.exists(folders.of(node.id()))) {
                 launcher.add(plan(node, joinFlag(members)));
             }
         }
     }
 
-    /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
-    private static String joinFlag(ClusterConfig members) {
-        return members.nodes().stream()
-                .map(Member::address)
-                .collect(Collectors.joining(",", "--join=", ""));
+    /** Returns the flag with the size of the default cluster, or none if a file has the nodes. */
+    private List<String> sizeFlag() {
+        return NodesFile.isDefault(settings.config())
+                ? List.of("--nodes=" + configuredCluster.nodes().size())
+                : List.of();
     }
 
-    private NodeLaunchSpec plan(Member node, String cluster) {
+    /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
+    private static List<String> joinFlag(ClusterConfig members) {
+        return List.of(
+                members.nodes().stream()
+                        .map(Member::address)
+                        .collect(Collectors.joining(",", "--join=", "")));
+    }
+
+    private NodeLaunchSpec plan(Member node, List<String> cluster) {
         return launcher.plan(
                 node,
                 HostPort.parse(node.address()),

@@ -81,23 +81,27 @@ final class NodeProcessLauncher {
     }
 
     /**
-     * Returns the plan for a child process. {@code cluster} is the flag by which the node finds its
-     * cluster.
+     * Returns the plan for a child process. {@code cluster} has the flags that the node needs
+     * besides {@code --config} to find its cluster.
      */
     NodeLaunchSpec plan(
             ClusterConfig.Member node,
             HostPort listen,
             Path data,
-            String cluster,
+            List<String> cluster,
             boolean faultInjection) {
         settings.requireFree(listen, "node " + node.id());
         List<String> arguments = new ArrayList<>();
         arguments.add("--id=" + node.id());
-        arguments.add(cluster);
+        arguments.add("--config=" + settings.config());
+        arguments.addAll(cluster);
         arguments.add("--listen=" + listen);
         arguments.add("--data-dir=" + data);
         arguments.add("--fault-injection=" + faultInjection);
         arguments.add("--supervised");
+        if (settings.insecure() && !flags.has("insecure")) { // it may be a default of the image
+            arguments.add("--insecure=true");
+        }
         arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
         return new NodeLaunchSpec(
                 node.id(),

@@ -61,7 +61,7 @@ final class SettingWarnings {
         if (ClassUtils.isPresent("org.springframework.boot.devtools.restart.Restarter", null)) {
             warnings.add(
                     "The automatic restart of devtools is off. Restart on the dashboard gives a"
-                        + " node the new classes.");
+                            + " node the new classes.");
         }
         // Only flags count below. Variables and files are often shared with other processes.
         List<String> flags = flags(environment).map(flag -> flag.replace("dynamo.", "")).toList();

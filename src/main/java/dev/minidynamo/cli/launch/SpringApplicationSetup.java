@@ -33,8 +33,20 @@ interface SpringApplicationSetup {
     /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
     static ApplicationContext run(
             Class<?> application, CommandLineFlags flags, SpringApplicationSetup setup) {
+        return run(application, flags, /* wholeCluster= */ false, setup);
+    }
+
+    /** Does the same for a process that may run a whole cluster, which has other defaults. */
+    static ApplicationContext run(
+            Class<?> application,
+            CommandLineFlags flags,
+            boolean wholeCluster,
+            SpringApplicationSetup setup) {
         SpringApplication spring = new SpringApplication(application);
-        spring.addInitializers(setup::initialize);
+        spring.addInitializers(context -> {
+            ImageDefaults.addTo(context.getEnvironment(), flags, wholeCluster);
+            setup.initialize(context);
+        });
         return spring.run(flags.asSpringArguments());
     }
 

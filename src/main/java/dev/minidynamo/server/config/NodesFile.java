@@ -32,6 +32,9 @@ public final class NodesFile {
 
     public static final String NAME = "nodes.json";
 
+    /** The value of {@code config} for the default cluster, whatever files the folder has. */
+    public static final String NONE = "none";
+
     private NodesFile() {}
 
     record Node(
@@ -204,12 +207,13 @@ public final class NodesFile {
     }
 
     /**
-     * Whether the cluster is the default one: there is no {@code nodes.json}, or it describes the
-     * cluster that {@code init} writes without flags.
+     * Whether the cluster is the default one: the file is {@link #NONE}, there is no {@code
+     * nodes.json}, or it describes the cluster that {@code init} writes without flags.
      */
     public static boolean isDefault(String file) {
         try {
-            return file.equals(NAME) && describesDefault(Files.readAllBytes(Path.of(file)));
+            return file.equals(NONE)
+                    || (file.equals(NAME) && describesDefault(Files.readAllBytes(Path.of(file))));
         } catch (NoSuchFileException e) {
             return true;
         } catch (IOException e) {
@@ -229,11 +233,6 @@ public final class NodesFile {
         String defaultJson = new DefaultCluster(DefaultCluster.SIZE, null).json();
         return cluster.withNodes(sorted)
                 .equals(parseWithoutOverrides(defaultJson.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /** Returns the flag that makes a child process use this cluster. */
-    public static String flag(String file, ClusterConfig cluster) {
-        return isDefault(file) ? "--nodes=" + cluster.nodes().size() : "--config=" + file;
     }
 
     /**
