@@ -67,8 +67,7 @@ final class LocalCluster implements NewNodePlanner {
         folders(settings).requireUnused();
         boolean oldName =
                 EmptyClusterVariable.keepOldName(
-                        context.getEnvironment(),
-                        name -> folders(settings).newestRing(name) != null);
+                        context.getEnvironment(), name -> folders(settings).hasDataOf(name));
         ClusterConfig file = read(settings, context.getEnvironment());
         ClusterConfig members = lastMembers(settings, file);
         NodeProcessLauncher nodes =

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
@@ -13,6 +14,8 @@ import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
+
+import tools.jackson.core.JacksonException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +93,26 @@ record NodeDataFolders(Path root) {
                 .filter(ring -> ring.config().cluster().equals(cluster))
                 .max(Comparator.comparingLong(Membership::epoch))
                 .orElse(null);
+    }
+
+    /** Whether one of the folders has data of this cluster. */
+    boolean hasDataOf(String cluster) {
+        return all().stream().anyMatch(folder -> hasDataOf(cluster, folder));
+    }
+
+    /** Whether a folder has data of this cluster. A backup names it only in its ring. */
+    static boolean hasDataOf(String cluster, Path folder) {
+        try {
+            String identity = Files.readString(folder.resolve("node.json"));
+            return JsonMapping.MAPPER
+                    .readTree(identity)
+                    .path("cluster")
+                    .asString("")
+                    .equals(cluster);
+        } catch (IOException | JacksonException missingOrDamaged) {
+            Membership saved = ring(folder);
+            return saved != null && saved.config().cluster().equals(cluster);
+        }
     }
 
     /** Returns the ring that a node saved last, or null if it has saved none. */

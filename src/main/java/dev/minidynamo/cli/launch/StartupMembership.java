@@ -54,10 +54,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             ConfigurableEnvironment environment) {
         EmptyClusterVariable.keepOldName(
                 environment,
-                cluster -> {
-                    Membership saved = NodeDataFolders.ring(settings.dataOf(id(name)));
-                    return saved != null && saved.config().cluster().equals(cluster);
-                });
+                cluster -> NodeDataFolders.hasDataOf(cluster, settings.dataOf(id(name))));
         if (!settings.seeds().isEmpty()) {
             return joining(id(name), settings, tls, environment);
         }
