@@ -51,6 +51,7 @@ class DashboardPageTest extends AbstractDashboardTest {
                 .hasSize(3);
         assertThat(page).contains("action=\"control/nodes/n2/kill\"");
         assertThat(page).contains("action=\"control/heal\"");
+        assertThat(page).containsPattern("data-figure=\"n1.keys\"[^>]*>\\d");
         assertThat(page).contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
         assertThat(Pattern.compile("value=\"2\"[^>]* selected").matcher(page).results()).hasSize(2);
     }
