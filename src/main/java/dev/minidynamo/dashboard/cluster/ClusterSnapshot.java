@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.client.BuildVersion;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.store.NodeProblem;
@@ -9,11 +10,14 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +74,18 @@ public record ClusterSnapshot(
         public boolean cuts(String x, String y) {
             return fault.drop() && joins(x, y);
         }
+    }
+
+    /** Returns which of the answering nodes run which version, or null if all run the same. */
+    public @Nullable String versionDifference() {
+        Map<String, BuildVersion> versions = new LinkedHashMap<>();
+        for (NodeSnapshot node : nodes) {
+            BuildVersion build = node.report().build();
+            if (node.answering() && build != null) {
+                versions.put(node.id(), build);
+            }
+        }
+        return BuildVersion.difference(versions);
     }
 
     public ClusterConfig config() {

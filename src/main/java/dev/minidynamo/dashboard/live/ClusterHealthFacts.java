@@ -62,6 +62,10 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         if (!shortOfMemory.isEmpty()) {
             parts.add(DisplayFormat.list(shortOfMemory) + " almost out of memory for keys");
         }
+        String versions = snapshot.versionDifference();
+        if (versions != null) {
+            parts.add("program versions differ: " + versions);
+        }
         int disturbed = snapshot.links().size();
         if (disturbed > 0) {
             parts.add(DisplayFormat.count(disturbed, "link") + " cut or slow");

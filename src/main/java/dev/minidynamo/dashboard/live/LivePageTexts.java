@@ -18,6 +18,7 @@ import dev.minidynamo.store.storage.StoreStatus;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -129,12 +130,16 @@ final class LivePageTexts {
         figures.put("divergence", divergence(id, node));
         figures.put("clock", DisplayFormat.signedMillis(node.clock().offsetMillis()));
         figures.put("uptime", DisplayFormat.duration(now - node.startedMillis()));
+        figures.put("version", version(node));
         return figures;
     }
 
     /** Returns the short line below a node's name: its progress, or else the age of its fault. */
     private String detail(NodeSnapshot node) {
         String remark = remark(node);
+        if (node.healthy() && snapshot.versionDifference() != null) {
+            return joined("runs " + version(node.report()), remark);
+        }
         return node.healthy() || (!remark.isEmpty() && remark.equals(transferProgress(node)))
                 ? remark
                 : joined(ageOfCondition(node), remark);
@@ -172,6 +177,10 @@ final class LivePageTexts {
             return "cannot be paused, because its system has no SIGSTOP";
         }
         return node.healthy() && !node.report().synchronised() ? "not yet synchronised" : "";
+    }
+
+    private static String version(NodeReport node) {
+        return Objects.toString(node.build(), "unknown");
     }
 
     private String divergence(NodeId id, NodeReport node) {
