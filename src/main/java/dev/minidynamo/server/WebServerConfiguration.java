@@ -1,5 +1,6 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.gate.NodeRequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
@@ -32,6 +33,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /** Configures the web server of a node, Jetty, to run on the node's event loop. */
 @Configuration(proxyBeanMethods = false)
@@ -60,9 +62,14 @@ class WebServerConfiguration {
             ApiOptions options,
             LocalNodeRingView ringView,
             KeyService keyService,
+            Environment environment,
             MultipartProperties multipart) {
         return new NodeRequestGate(
-                options, ringView, keyService, multipart.getMaxRequestSize().toBytes());
+                options,
+                ringView,
+                keyService,
+                ActuatorPaths.of(environment),
+                multipart.getMaxRequestSize().toBytes());
     }
 
     @Bean

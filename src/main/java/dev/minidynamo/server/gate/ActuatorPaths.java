@@ -56,6 +56,15 @@ public record ActuatorPaths(String base, String health, String info, Set<String>
         return ("/" + path).replaceFirst("^/+", "/").replaceFirst("/$", "");
     }
 
+    /** Returns the route of a path on a node, where the public endpoints may have moved. */
+    NodeRoute routeOf(String path) {
+        NodeRoute route = NodeRoute.of(path);
+        boolean moved =
+                route == NodeRoute.OTHER
+                        && (path.equals(health) || path.equals(info) || probes.contains(path));
+        return moved ? NodeRoute.PUBLIC : route;
+    }
+
     /** Fails if the endpoints lie below a route of a node that does not ask for the secret. */
     public void requireGuardedOnNode() {
         if (NodeRoute.of(base + "/env") != NodeRoute.OTHER) {

@@ -51,6 +51,7 @@ public final class NodeRequestGate extends RequestGate {
 
     private final NodeAccessCheck accessCheck;
     private final KeyService keyService;
+    private final ActuatorPaths actuatorPaths;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
     private final RouteLimits uploadLimits;
     private final RouteLimits keyBatchLimits;
@@ -62,9 +63,11 @@ public final class NodeRequestGate extends RequestGate {
             ApiOptions options,
             LocalNodeRingView ringView,
             KeyService keyService,
+            ActuatorPaths actuatorPaths,
             long maxUploadBytes) {
         this.accessCheck = new NodeAccessCheck(options.access(), ringView);
         this.keyService = keyService;
+        this.actuatorPaths = actuatorPaths;
         for (NodeRoute route : NodeRoute.values()) {
             limits.put(route, RouteLimits.of(route, options));
         }
@@ -98,7 +101,7 @@ public final class NodeRequestGate extends RequestGate {
             this.request = request;
             this.response = response;
             this.callback = callback;
-            this.route = NodeRoute.of(request.getHttpURI().getPath());
+            this.route = actuatorPaths.routeOf(request.getHttpURI().getPath());
             boolean upload =
                     route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
             HttpURI uri = request.getHttpURI();

@@ -46,8 +46,8 @@ class ManagementPropertiesTest {
                 "/livez",
                 "/readyz"
             })
-    void thePublicEndpointsHaveMoved(String path) {
-        await().until(() -> get(path, SECRET).status() == 200);
+    void thePublicEndpointsHaveMovedAndNeedNoSecret(String path) {
+        await().until(() -> get(path, "").status() == 200);
     }
 
     @ParameterizedTest
