@@ -13,6 +13,10 @@ public final class ForeignDirectoryException extends IOException {
                         + found
                         + ", not to "
                         + wanted
-                        + "; give this node its own --data-dir.");
+                        + (found.id().equals(wanted.id())
+                                ? "; if it is the right directory, set cluster to \""
+                                        + found.cluster()
+                                        + "\" in nodes.json or DYNAMO_CLUSTER."
+                                : "; give this node its own --data-dir."));
     }
 }

@@ -53,6 +53,16 @@ class NodeRecordsTest {
     }
 
     @Test
+    void theRefusalOfAnotherClusterNamesTheSetting() {
+        fixture.killProcess();
+        fixture.options =
+                StoreOptions.defaults("other", new NodeId("n1")).withLog(fixture.options.log());
+        fixture.open();
+        assertThat(fixture.refused)
+                .hasMessageEndingWith("set cluster to \"test\" in nodes.json or DYNAMO_CLUSTER.");
+    }
+
+    @Test
     @DisplayName("P8, P13: the clock's bound and the synchronised mark survive a power loss")
     void theClockRecordSurvivesAPowerLoss() {
         List<String> done = new ArrayList<>();
