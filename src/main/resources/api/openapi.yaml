@@ -396,6 +396,9 @@ paths:
                     required: [version]
                     properties:
                       version: { type: string }
+                  git:
+                    type: object
+                    description: Has the commit in `commit.id`, if the build knew it.
                   node:
                     type: object
                     required: [id, cluster, ringFingerprint]

@@ -64,6 +64,18 @@ public final class MemoryReplica implements RequestHandler {
             }
             case Request.Ping _ -> new Reply.Pong(0, true, -1, RecordCountWatermark.NONE);
             case Request.Scan scan -> page(scan);
+            case Request.Inspect(Key key) -> {
+                Cell cell = cells.get(key);
+                Reply.PageEntry own =
+                        cell == null
+                                ? null
+                                : new Reply.PageEntry(
+                                        key,
+                                        cell.version(),
+                                        cell.valueBytes(),
+                                        cell.deadSinceMillis());
+                yield new Reply.Inspected(own, cell != null && !cell.hasValue(), List.of());
+            }
             case Request.ShareRing(var members) -> new Reply.SharedRing(members, 0, 0, 0);
             default -> new Reply.Refused(Reply.Reason.UNSUPPORTED, "not in this test");
         };

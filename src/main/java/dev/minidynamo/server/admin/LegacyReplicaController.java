@@ -133,22 +133,38 @@ public final class LegacyReplicaController {
         int limit = query.limit() == null ? MAX_KEYS : Math.clamp(query.limit(), 1, MAX_KEYS);
         String prefix = query.prefix() == null ? "" : query.prefix();
         Key after = query.after() == null ? null : key(query.after());
-        Reply reply = ask(new Request.Scan(prefix.getBytes(StandardCharsets.UTF_8), after, limit));
-        if (!(reply instanceof Reply.Page page)) {
-            throw unexpected(reply);
-        }
+        byte[] beginning = prefix.getBytes(StandardCharsets.UTF_8);
         List<Entry> entries = new ArrayList<>();
-        for (Reply.PageEntry entry : page.entries()) {
-            Version version = entry.version();
-            String writer = version.writer().value();
+        Reply.Page page;
+        do {
+            Reply reply = ask(new Request.Scan(beginning, after, limit - entries.size()));
+            if (!(reply instanceof Reply.Page scanned)) {
+                throw unexpected(reply);
+            }
+            page = scanned;
+            for (Reply.PageEntry entry : page.entries()) {
+                addOwnCopy(entry.key(), entries);
+                after = entry.key();
+            }
+        } while (page.more() && entries.size() < limit);
+        return new Keys(entries, page.more());
+    }
+
+    /** A page also has the keys for which this node only keeps a hint. */
+    private void addOwnCopy(Key key, List<Entry> entries) {
+        if (ask(new Request.Inspect(key))
+                        instanceof Reply.Inspected(Reply.PageEntry own, boolean tombstone, _)
+                && own != null
+                && !tombstone
+                && own.deadSinceMillis() > System.currentTimeMillis()) {
+            Version version = own.version();
             entries.add(
                     new Entry(
-                            entry.key().toString(),
+                            key.toString(),
                             version.timestamp(),
-                            writer,
-                            entry.valueBytes()));
+                            version.writer().value(),
+                            own.valueBytes()));
         }
-        return new Keys(entries, page.more());
     }
 
     /**

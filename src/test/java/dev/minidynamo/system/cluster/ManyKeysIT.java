@@ -45,6 +45,26 @@ class ManyKeysIT {
         }
     }
 
+    @Test
+    void aFormOfAnotherSiteCannotSendABatchThroughTheDashboard() {
+        try (RealCluster cluster = RealCluster.of(1).startWithDashboard()) {
+            String url = cluster.dashboardUrl() + "/kv";
+            String line = "{\"key\":\"a\",\"value\":\"1\"}";
+            cluster.await(
+                    "the dashboard passes requests on",
+                    () -> cluster.send("GET", url, null).statusCode() == 200);
+            assertThat(
+                            cluster.send("POST", url, line, "Origin", "http://other.example")
+                                    .statusCode())
+                    .isEqualTo(403);
+            assertThat(cluster.get("n1", "a")).isNull();
+            assertThat(
+                            cluster.send("POST", url, line, "Origin", cluster.dashboardUrl())
+                                    .statusCode())
+                    .isEqualTo(200);
+        }
+    }
+
     private static int batch(RealCluster cluster, String query) {
         String lines = "{\"key\":\"a\",\"value\":\"1\"}\n{\"key\":\"a\",\"get\":true}";
         return cluster.send("POST", cluster.url("n1") + "/kv" + query, lines).statusCode();
