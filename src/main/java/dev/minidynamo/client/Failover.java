@@ -14,6 +14,8 @@ public final class Failover {
     public interface Attempt<T> {
 
         /**
+         * Returns the server's answer.
+         *
          * @throws IOException if the server does not answer, or is not of the right kind; the
          *     message says which
          */

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -53,6 +54,17 @@ public final class JsonLineReader implements KeySource {
     private static final String EXAMPLE =
             "each line must be an object such as {\"key\":\"a\",\"value\":\"1\"}, without a comma"
                     + " at the end.";
+
+    /** The fields of an export's line. */
+    public static final Set<String> EXPORT_FIELDS =
+            Set.of(
+                    "key",
+                    "keyEncoded",
+                    "value",
+                    "valueBase64",
+                    "contentType",
+                    "expiresAtMillis",
+                    "values");
 
     private final InputStream in;
     private final boolean batch;
@@ -106,8 +118,7 @@ public final class JsonLineReader implements KeySource {
             throw tooLarge();
         } catch (JacksonException e) {
             line = inLine || e.getLocation() == null ? line : e.getLocation().getLineNr();
-            // Omits the list of all tokens that JSON allows there, which follows a colon.
-            String reason = e.getOriginalMessage().split(": ", 2)[0];
+            String reason = reasonOf(e);
             if (!inLine && reason.contains("'INCOMPLETE'")) {
                 throw new InvalidInputException("the export that wrote this file broke off here.");
             }
@@ -116,7 +127,12 @@ public final class JsonLineReader implements KeySource {
         }
     }
 
-    private static InvalidInputException tooLarge() {
+    /** Omits the list of all tokens that JSON allows at a place, which follows a colon. */
+    public static String reasonOf(JacksonException invalid) {
+        return invalid.getOriginalMessage().split(": ", 2)[0];
+    }
+
+    static InvalidInputException tooLarge() {
         return new InvalidInputException(
                 "the entry is too large; a value has at most "
                         + KeyLimits.MAX_VALUE_BYTES
@@ -133,6 +149,7 @@ public final class JsonLineReader implements KeySource {
         long expiresAtMillis = Cell.NEVER;
         @Nullable List<ValueToWrite> values;
         String context = "";
+        boolean json;
         boolean get;
         boolean delete;
 
@@ -148,7 +165,8 @@ public final class JsonLineReader implements KeySource {
                 throw needsValue();
             }
             boolean typed = contentType != null && !contentType.isBlank();
-            String type = typed ? String.valueOf(contentType).strip() : Cell.DEFAULT_CONTENT_TYPE;
+            String usual = json ? "application/json" : Cell.DEFAULT_CONTENT_TYPE;
+            String type = typed ? String.valueOf(contentType).strip() : usual;
             if (typed && !KeyLimits.isContentType(type)) {
                 throw new InvalidInputException(
                         "\"contentType\" must be at most 255 characters of printable ASCII.");
@@ -190,7 +208,8 @@ public final class JsonLineReader implements KeySource {
         }
     }
 
-    static byte[] checkedKey(byte[] key) {
+    /** Returns a key; throws an {@link InvalidInputException} if it is empty or too long. */
+    public static byte[] checkedKey(byte[] key) {
         if (key.length == 0 || key.length > Key.MAX_BYTES) {
             throw new InvalidInputException(
                     "the key has " + key.length + " bytes; it must have 1 to 1,024.");
@@ -216,7 +235,11 @@ public final class JsonLineReader implements KeySource {
         switch (name) {
             case "key" -> fields.key = text(parser, name);
             case "keyEncoded" -> fields.keyEncoded = text(parser, name);
-            case "value" -> fields.setBytes(utf8(text(parser, name)));
+            case "value" -> {
+                fields.json = parser.currentToken().isStructStart();
+                fields.setBytes(
+                        fields.json ? JsonCopy.of(parser, (_, _) -> {}) : utf8(parser.getString()));
+            }
             case "valueBase64" -> fields.setBytes(base64(parser));
             case "contentType" -> fields.contentType = text(parser, name);
             case "expiresAtMillis" -> fields.expiresAtMillis = expiry(parser);
@@ -301,7 +324,7 @@ public final class JsonLineReader implements KeySource {
     /**
      * Encodes a text. Refuses unpaired surrogates, which Java would replace with question marks.
      */
-    static byte[] utf8(String text) {
+    public static byte[] utf8(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))
                     && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {

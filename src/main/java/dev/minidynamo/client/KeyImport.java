@@ -93,11 +93,6 @@ public final class KeyImport {
         }
     }
 
-    /** Returns what has become of the entries so far. */
-    public Counts counts() {
-        return counts;
-    }
-
     /** Cuts the file into parts, and passes each to the thread that stores it. */
     private final class Reading {
 

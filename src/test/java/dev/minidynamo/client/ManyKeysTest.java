@@ -91,7 +91,7 @@ class ManyKeysTest {
             throws IOException {
         InputStream file = new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8));
         return new KeyImport(client(maxAttempts), KeyQuery.NONE, onlyMissing, _ -> {})
-                .run(ImportFile.ofExport(file));
+                .run(JsonLineReader.ofExport(file));
     }
 
     private static KeyImport.Counts store(String lines) throws IOException {

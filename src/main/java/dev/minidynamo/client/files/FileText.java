@@ -1,0 +1,109 @@
+package dev.minidynamo.client.files;
+
+import dev.minidynamo.client.InvalidInputException;
+import dev.minidynamo.client.KeyLimits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * The text of a file of records. It fails exactly at the first byte that is not valid, so that the
+ * records before it are read, and it limits the size of a record.
+ */
+final class FileText extends Reader {
+
+    /** A record may be indented, and parsers read ahead. */
+    private static final int MAX_RECORD_CHARS = KeyLimits.MAX_VALUE_BYTES + (1 << 20);
+
+    /** Replaces invalid bytes. Unicode reserves this character for such uses within a program. */
+    private static final char INVALID = '\uFDD0';
+
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private final Reader decoded;
+    private final Charset charset;
+    private boolean begun;
+    private boolean atInvalid;
+    private long recordChars;
+    private int line = 1;
+    private char previous;
+
+    FileText(InputStream in, Charset charset) {
+        this.charset = charset;
+        this.decoded =
+                new InputStreamReader(
+                        in,
+                        charset.newDecoder()
+                                .onMalformedInput(CodingErrorAction.REPLACE)
+                                .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                                .replaceWith(String.valueOf(INVALID)));
+    }
+
+    /** Returns the charset that a byte order mark or zero bytes show; null if they show none. */
+    static @Nullable Charset charsetOf(byte[] head) {
+        String start = HexFormat.of().formatHex(head, 0, Math.min(4, head.length));
+        if (start.startsWith("efbbbf")) {
+            return StandardCharsets.UTF_8;
+        }
+        if (start.equals("fffe0000") || start.equals("0000feff")) {
+            return StandardCharsets.UTF_32;
+        }
+        if (start.startsWith("fffe") || start.matches("(?!00)..00.*")) {
+            return StandardCharsets.UTF_16LE;
+        }
+        return start.startsWith("feff") || start.matches("00(?!00).*")
+                ? StandardCharsets.UTF_16BE
+                : null;
+    }
+
+    /** Decodes the beginning of a file, to find out what it is. */
+    static String ofHead(byte[] head, Charset charset) {
+        String text = new String(head, charset);
+        return text.startsWith(String.valueOf(BYTE_ORDER_MARK)) ? text.substring(1) : text;
+    }
+
+    /** Starts to count the size of a record. */
+    void beginRecord() {
+        recordChars = 0;
+    }
+
+    @Override
+    public int read(char[] into, int from, int length) throws IOException {
+        if (atInvalid) {
+            throw new InvalidInputException(
+                    ("line %d has bytes that are not %s. Name the file's charset: Windows and Excel"
+                                    + " often use --charset=windows-1252.")
+                            .formatted(line, charset));
+        }
+        if (recordChars > MAX_RECORD_CHARS) {
+            throw RecordSource.tooLarge();
+        }
+        int count = decoded.read(into, from, begun ? length : 1);
+        boolean mark = !begun && count == 1 && into[from] == BYTE_ORDER_MARK;
+        begun = true;
+        for (int i = 0; i < count && !atInvalid; i++) {
+            char next = into[from + i];
+            line += next == '\r' || (next == '\n' && previous != '\r') ? 1 : 0;
+            previous = next;
+            if (next == INVALID) {
+                atInvalid = true;
+                count = i;
+            }
+        }
+        recordChars += count;
+        return mark || (atInvalid && count == 0) ? read(into, from, length) : count;
+    }
+
+    @Override
+    public void close() {
+        // The owner of the stream closes it.
+    }
+}
