@@ -764,7 +764,11 @@ components:
       type: object
       description: A value, as in a line of an export.
       properties:
-        value: { type: string, description: "The value as text. An answer has it only if it is UTF-8 of up to 1 MiB without control characters." }
+        value:
+          type: [string, object, array]
+          description: >-
+            The value as text. An answer has it only if it is UTF-8 of up to 1 MiB without control characters. In a request, an object
+            or an array is stored as `application/json`.
         valueBase64: { type: string, contentEncoding: base64, description: Any other value. }
         contentType: { type: string, description: Missing for `application/octet-stream`. }
         expiresAtMillis: { type: integer, format: int64, description: "When the value expires, in milliseconds since 1970." }

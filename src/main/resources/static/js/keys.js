@@ -1,28 +1,54 @@
-// The page Keys works without this file. It keeps the copies up to date, and guards what the user has entered.
-import { localTimes, renew } from "./part.js";
+// The page Keys works without this file. It keeps the page up to date, and guards what the user has entered.
+import { clock, renew } from "./part.js";
 import { startTheme } from "./theme.js";
 
 const RENEW_EVERY_MILLIS = 2_000;
+const RENEW_JOB_EVERY_MILLIS = 400;
 
 /** No node can take a larger value. The dashboard would refuse the whole form, with the user's text. */
 const MAX_FILE_BYTES = 7 * 2 ** 20;
 
 startTheme();
-localTimes(document);
-setTimeout(renewCopies, RENEW_EVERY_MILLIS);
+localMoments();
+scheduleRenewal();
+showOpenRow();
 const editor = document.querySelector("form#editor");
 if (editor) guard(editor);
 
-async function renewCopies() {
+/** Replaces each time in UTC by the browser's own. */
+function localMoments() {
+  for (const time of document.querySelectorAll("time[data-moment]")) {
+    const millis = Number(time.dataset.moment);
+    const date = "date" in time.dataset ? `${new Date(millis).toLocaleDateString("sv")} ` : "";
+    if (time.textContent !== date + clock(millis)) time.textContent = date + clock(millis);
+  }
+}
+
+function scheduleRenewal() {
+  setTimeout(renewParts, document.querySelector("#running") ? RENEW_JOB_EVERY_MILLIS : RENEW_EVERY_MILLIS);
+}
+
+/** The list is not renewed, because the nodes would go through all their keys each time. */
+async function renewParts() {
   const { renew: address, seen } = document.body.dataset;
   try {
-    if (!document.hidden) await renew(seen ? `${address}&${seen}` : address, "cluster-health", "key-copies");
-    localTimes(document);
+    if (document.querySelector("#running")) await renew(location.href, "cluster-health", "job");
+    else if (!document.hidden) await renew(seen ? `${address}&${seen}` : address, "cluster-health", "key-copies");
+    localMoments();
   } catch {
     document.querySelector(".health").dataset.level = "lost";
     document.querySelector(".lede").textContent = "The dashboard does not answer.";
   }
-  setTimeout(renewCopies, RENEW_EVERY_MILLIS);
+  scheduleRenewal();
+}
+
+function showOpenRow() {
+  const row = document.querySelector(".rows [aria-current]");
+  if (!row) return;
+  const rows = row.closest(".rows");
+  const { top, bottom } = rows.getBoundingClientRect();
+  const place = row.getBoundingClientRect();
+  if (place.bottom > bottom) rows.scrollTop += place.top - (top + bottom) / 2;
 }
 
 /** @param {HTMLFormElement} form */
@@ -31,16 +57,29 @@ function guard(form) {
   form.addEventListener("input", () => (unsaved = true));
   form.addEventListener("submit", () => (unsaved = false));
   addEventListener("beforeunload", (event) => unsaved && event.preventDefault());
-  form.elements.file.addEventListener("change", () => takeFile(form));
+  // A download in this tab would count as leaving the page.
+  for (const link of document.querySelectorAll(".download, #export")) {
+    link.addEventListener("click", () => (link.target = unsaved ? "_blank" : ""));
+  }
+  followFile(form);
+  const name = form.querySelector("#key-name");
+  name?.focus();
+  name?.setSelectionRange(name.value.length, name.value.length);
 }
 
 /**
- * Enters the type of the chosen file, so that the user sees it before saving.
+ * Enters the type of a chosen file, so that the user sees it before saving. A type that the user has entered stays.
  * @param {HTMLFormElement} form
  */
-function takeFile({ elements: { file: input, type, value } }) {
-  const [file] = input.files;
-  input.setCustomValidity(file?.size > MAX_FILE_BYTES ? "This file is too large for a value." : "");
-  if (value) value.readOnly = Boolean(file);
-  if (file?.type && type.value.split(";")[0].trim() !== file.type) type.value = file.type;
+function followFile({ elements: { file: input, type, shownType, value } }) {
+  const ofValue = shownType.value;
+  let suggested = ofValue;
+  input.addEventListener("change", () => {
+    const [file] = input.files;
+    input.setCustomValidity(file?.size > MAX_FILE_BYTES ? "This file is too large for a value." : "");
+    if (value) value.readOnly = Boolean(file);
+    const next = file ? file.type || "application/octet-stream" : ofValue;
+    if (type.value === suggested) type.value = next;
+    suggested = shownType.value = next;
+  });
 }

@@ -29,6 +29,7 @@ import java.util.Objects;
  * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
  *     because some of their data may be missing; each as its first and last partition
  * @param mode the mode of requests that name none; null if the node has an older version
+ * @param disk null if the node has an older version
  */
 public record NodeReport(
         NodeId node,
@@ -49,11 +50,15 @@ public record NodeReport(
         List<NodeEvent> events,
         Map<String, Link> links,
         @Nullable List<List<Integer>> pendingPartitions,
-        @Nullable String mode) {
+        @Nullable String mode,
+        @Nullable DiskSpace disk) {
 
     public NodeReport {
         problems = Objects.requireNonNullElse(problems, List.of()); // Older nodes do not send it.
     }
+
+    /** The file system that has the node's data folder. */
+    public record DiskSpace(long freeBytes, long totalBytes) {}
 
     /** A fault on the link to a peer. */
     public record Link(boolean drop, int delayMillis, int lossPercent, long leftMillis) {

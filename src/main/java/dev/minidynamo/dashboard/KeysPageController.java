@@ -6,25 +6,28 @@ import dev.minidynamo.client.KeyExport;
 import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.ControlFormController.Notice;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.EditedValue;
+import dev.minidynamo.dashboard.keys.FolderDeletion;
+import dev.minidynamo.dashboard.keys.KeyJobs;
+import dev.minidynamo.dashboard.keys.KeyListService;
+import dev.minidynamo.dashboard.keys.KeyListing;
 import dev.minidynamo.dashboard.keys.KeyPart;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.KeysService;
 import dev.minidynamo.dashboard.keys.StoredKey;
 import dev.minidynamo.dashboard.keys.StoredValue;
+import dev.minidynamo.dashboard.keys.TextMapping;
+import dev.minidynamo.dashboard.keys.UnreadWrite;
+import dev.minidynamo.dashboard.keys.Uploads;
+import dev.minidynamo.dashboard.keys.Uploads.Upload;
 import dev.minidynamo.dashboard.keys.ValueForm;
-import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.live.RingGeometry;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.Part;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +37,11 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Controller;
-import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.ModelAndView;
-import org.springframework.web.servlet.support.RequestContextUtils;
-import org.springframework.web.servlet.view.RedirectView;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,31 +68,32 @@ class KeysPageController {
     }
 
     private final KeysService keys;
-    private final ClusterPoller poller;
-    private final EventStreamHub hub;
-    private final Settings settings;
-
-    /** Spring's proxy for the current request. */
-    private final HttpServletRequest request;
+    private final KeyListService lists;
+    private final FolderDeletion folders;
+    private final Uploads uploads;
+    private final KeyJobs jobs;
+    private final KeysPageFrame frame;
 
     KeysPageController(
             KeysService keys,
-            ClusterPoller poller,
-            EventStreamHub hub,
-            Settings settings,
-            HttpServletRequest request) {
+            KeyListService lists,
+            FolderDeletion folders,
+            Uploads uploads,
+            KeyJobs jobs,
+            KeysPageFrame frame) {
         this.keys = keys;
-        this.poller = poller;
-        this.hub = hub;
-        this.settings = settings;
-        this.request = request;
+        this.lists = lists;
+        this.folders = folders;
+        this.uploads = uploads;
+        this.jobs = jobs;
+        this.frame = frame;
     }
 
     @GetMapping("/keys")
     ModelAndView show() {
         KeysAddress address;
         try {
-            address = address();
+            address = frame.address();
         } catch (IllegalArgumentException tooLong) {
             return page(KeysAddress.ALL_KEYS, null)
                     .addObject("notice", new Notice(false, String.valueOf(tooLong.getMessage())));
@@ -113,26 +113,33 @@ class KeysPageController {
     /** In earlier releases, the list was a part of the live page. */
     @GetMapping(path = "/", params = "prefix")
     ModelAndView formerList() {
-        return redirect(address().toString());
+        return KeysPageFrame.redirect(frame.address().toString());
     }
 
     /** Returns the parts that the page's script keeps up to date. They need no listing. */
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
-        return withCluster(new ModelAndView("parts/keys"), address().key(), seen);
+        return withCopies(frame.view("parts/keys"), frame.address().key(), seen);
     }
 
+    /** {@code keptFile} is the id of the file that came with this form when it was refused. */
     @PostMapping("/keys")
     ModelAndView change(
             ValueForm form,
-            @RequestParam(required = false) @Nullable MultipartFile file,
+            @RequestParam(required = false) @Nullable Part file,
+            @RequestParam(defaultValue = "") String keptFile,
             @RequestParam(required = false) @Nullable String anyway)
             throws IOException {
-        KeysAddress address = address();
-        Body upload = upload(file);
+        KeysAddress address = frame.address();
+        Body upload = KeysPageFrame.chosen(file);
+        Upload kept = null;
         StoredKey stored = null;
         ModelAndView result;
         try {
+            if (upload == null && !keptFile.isEmpty()) {
+                kept = uploads.get(keptFile);
+                upload = kept.body();
+            }
             stored = keys.read(address.key() == null ? newKey(form.name()) : address.key());
             result =
                     address.view() == KeysAddress.View.DELETE
@@ -141,15 +148,18 @@ class KeysPageController {
         } catch (KeysException e) {
             result = refused(address, stored, form, Refusal.Kind.FAILED, e.sentence());
         }
-        return result.addObject("fileLost", upload != null);
-    }
-
-    private static @Nullable Body upload(@Nullable MultipartFile file) throws IOException {
-        if (file == null || !StringUtils.hasLength(file.getOriginalFilename())) {
-            return null;
+        if (result.getModel().containsKey("refusal")
+                && kept == null
+                && file != null
+                && upload != null) {
+            try {
+                kept = uploads.add(file.getSubmittedFileName(), upload);
+            } catch (KeysException e) {
+                result.addObject(
+                        "notice", new Notice(false, e.sentence() + " Choose the file again."));
+            }
         }
-        String type = file.getContentType();
-        return new Body(type == null ? Cell.DEFAULT_CONTENT_TYPE : type, file.getBytes());
+        return result.addObject("keptFile", kept);
     }
 
     private static EncodedKey newKey(String name) {
@@ -167,49 +177,87 @@ class KeysPageController {
             @Nullable Body upload,
             boolean anyway) {
         KeysAddress opened = address.open(stored.key());
-        if (!stored.versions().equals(form.seen())) {
-            return conflict(opened, stored, form);
-        }
         StoredValue base = stored.valueOrNewest(address.version());
+        boolean changed = !stored.versions().equals(form.seen());
+        boolean hasNoValue = upload == null && form.value() == null;
+        if (changed && hasNoValue && stored.values().size() != 1) {
+            return conflict(opened, stored, form, null);
+        }
+        if (hasNoValue && stored.values().size() > 1 && stored.value(address.version()).isEmpty()) {
+            throw new KeysException("Choose the value to keep, or upload a file.");
+        }
         EditedValue value = EditedValue.of(form, base, upload, System.currentTimeMillis());
-        if (base != null && stored.values().size() == 1 && value.isSameAs(base)) {
-            return done(opened.toString(), true, "Nothing has changed, so nothing was written.");
+        if (base != null && stored.values().size() == 1) {
+            if (changed && value.isRepetitionOf(base)) {
+                return frame.done(opened.toString(), true, "Saved.");
+            }
+            if (value.isSameAs(base)) {
+                return frame.done(
+                        opened.toString(), true, "Nothing has changed, so nothing was written.");
+            }
+        }
+        UnreadWrite elsewhere = keys.unreadWrite(stored);
+        if (hasNews(stored, elsewhere, form)) {
+            return conflict(opened, stored, form, elsewhere);
         }
         String jsonProblem = anyway ? null : value.jsonProblem(base);
         if (jsonProblem != null) {
-            return refused(address, stored, form, Refusal.Kind.INVALID_JSON, jsonProblem);
+            boolean indented =
+                    upload == null && form.textMapping().json() != TextMapping.Json.AS_IT_IS;
+            return refused(
+                    address,
+                    stored,
+                    form,
+                    Refusal.Kind.INVALID_JSON,
+                    jsonProblem
+                            + (indented ? " Saved anyway, the text keeps its indentation." : ""));
         }
         keys.write(stored, value);
-        return done(opened.toString(), true, "Saved.");
+        return frame.done(opened.toString(), true, "Saved.");
     }
 
     private ModelAndView delete(KeysAddress address, StoredKey stored, ValueForm form) {
         String key = stored.key().visible();
-        if (stored.values().isEmpty()) {
-            return done(address.closed().toString(), true, key + " has no value any more.");
+        UnreadWrite elsewhere = keys.unreadWrite(stored);
+        if (stored.values().isEmpty() && elsewhere == null) {
+            return frame.done(address.closed().toString(), true, key + " has no value any more.");
         }
-        if (!stored.versions().equals(form.seen())) {
-            return conflict(address, stored, form);
+        if (hasNews(stored, elsewhere, form)) {
+            return conflict(address, stored, form, elsewhere);
         }
         keys.delete(stored);
-        return done(address.closed().toString(), true, "Deleted " + key + ".");
+        return frame.done(address.closed().toString(), true, "Deleted " + key + ".");
     }
 
-    private ModelAndView conflict(KeysAddress address, StoredKey stored, ValueForm form) {
+    /** Whether a change would replace a write about which the user has not been told. */
+    private static boolean hasNews(
+            StoredKey stored, @Nullable UnreadWrite elsewhere, ValueForm form) {
+        return !stored.versions().equals(form.seen())
+                || (elsewhere != null && !elsewhere.version().equals(form.seenElsewhere()));
+    }
+
+    private ModelAndView conflict(
+            KeysAddress address,
+            StoredKey stored,
+            ValueForm form,
+            @Nullable UnreadWrite elsewhere) {
         String text;
-        if (stored.values().isEmpty()) {
-            text = "This key was deleted or has expired since you opened it.";
+        if (stored.versions().equals(form.seen())) {
+            text = "";
+        } else if (stored.values().isEmpty()) {
+            text = "This key was deleted or has expired since you opened it. ";
         } else if (form.seen().isEmpty()) {
-            text = "This key already has a value.";
+            text = "This key already has a value. ";
         } else {
-            text = "This key was written since you opened it.";
+            text = "This key was written since you opened it. ";
         }
+        text += elsewhere == null ? "" : elsewhere.sentence() + " ";
         return refused(
                 address,
                 stored,
-                form.havingSeen(stored),
+                form.havingSeen(stored, elsewhere),
                 Refusal.Kind.CONFLICT,
-                text + " Nothing was changed.");
+                text + "Nothing was changed.");
     }
 
     private ModelAndView refused(
@@ -229,35 +277,33 @@ class KeysPageController {
     private ModelAndView page(KeysAddress address, @Nullable StoredKey stored) {
         EncodedKey key = address.key();
         ModelAndView page =
-                new ModelAndView("keys")
+                frame.view("keys")
                         .addObject("address", address)
                         .addObject("prefixParts", KeyPart.of(address.prefix()))
                         .addObject("keyParts", key == null ? null : KeyPart.of(key))
                         .addObject("stored", stored)
-                        .addObject("readOnly", settings.readOnly());
+                        .addObject("jobs", jobs.running());
         try {
-            page.addObject("listing", keys.list(address.prefix(), address.cursor()));
+            KeyListing listing = lists.list(address);
+            page.addObject("listing", listing);
+            if (address.view() == KeysAddress.View.DELETE_FOLDER) {
+                page.addObject("toDelete", folders.count(address.prefix(), listing));
+            }
         } catch (KeysException e) {
             page.addObject("listProblem", e.sentence());
         }
-        return withCluster(page, key, stored == null ? null : stored.versions());
+        return withCopies(page, key, stored == null ? null : stored.versions());
     }
 
-    private ModelAndView withCluster(
+    private ModelAndView withCopies(
             ModelAndView page, @Nullable EncodedKey key, @Nullable String seen) {
-        ClusterSnapshot snapshot = poller.snapshot();
-        return page.addObject("copies", key == null ? null : keys.copies(key, seen))
-                .addObject("values", hub.values())
-                .addObject("config", snapshot.config())
-                .addObject("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addObject("words", new DisplayFormat())
-                .addObject("now", System.currentTimeMillis());
+        return page.addObject("copies", key == null ? null : keys.copies(key, seen));
     }
 
     /** Sends a value as a file. Its own type is left out, so that no browser shows or runs it. */
     @GetMapping("/keys/value")
     @Nullable ModelAndView download(HttpServletResponse response) throws IOException {
-        KeysAddress address = address();
+        KeysAddress address = frame.address();
         EncodedKey key = address.key();
         if (key == null) {
             throw new IllegalArgumentException("The parameter key is missing.");
@@ -271,9 +317,9 @@ class KeysPageController {
                                     new KeysException(
                                             "The value has changed since you opened it."));
         } catch (KeysException e) {
-            return done("../" + address.open(key), false, e.sentence());
+            return frame.done("../" + address.open(key), false, e.sentence());
         }
-        attach(response, KeyPart.of(key).getLast().label());
+        attach(response, fileName(key));
         response.setContentLength(value.bytes().length);
         response.getOutputStream().write(value.bytes());
         return null;
@@ -282,7 +328,7 @@ class KeysPageController {
     @GetMapping("/keys/export")
     @Nullable ModelAndView export(HttpServletRequest exportRequest, HttpServletResponse response)
             throws IOException {
-        KeysAddress address = address();
+        KeysAddress address = frame.address();
         String prefix = address.prefix().visible().replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
         attach(response, ("keys " + prefix).strip().replace(' ', '-') + ".jsonl");
         OutputStream file = response.getOutputStream();
@@ -295,7 +341,7 @@ class KeysPageController {
             if (!response.isCommitted()) {
                 response.resetBuffer();
                 response.setHeader(HttpHeaders.CONTENT_DISPOSITION, null);
-                return done("../" + address, false, "Nothing was exported. " + e.sentence());
+                return frame.done("../" + address, false, "Nothing was exported. " + e.sentence());
             }
             file.write(KeyExport.BROKEN_OFF.getBytes(StandardCharsets.US_ASCII));
             file.flush();
@@ -321,6 +367,13 @@ class KeysPageController {
         }
     }
 
+    /** Returns what follows the key's last slash. The browser replaces what its system forbids. */
+    private static String fileName(EncodedKey key) {
+        String name = new String(key.bytes(), StandardCharsets.UTF_8).replaceAll("/+$", "");
+        name = name.substring(name.lastIndexOf('/') + 1).replaceAll("\\p{Cntrl}", "_");
+        return name.isBlank() ? "value" : DisplayFormat.shortened(name, 120);
+    }
+
     private static void attach(HttpServletResponse response, String fileName) {
         response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
         response.setHeader(
@@ -334,21 +387,5 @@ class KeysPageController {
     @ExceptionHandler
     ProblemDetail refuse(IllegalArgumentException invalid) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, invalid.getMessage());
-    }
-
-    private KeysAddress address() {
-        return KeysAddress.parse(request.getQueryString());
-    }
-
-    private ModelAndView done(String target, boolean good, String text) {
-        RequestContextUtils.getOutputFlashMap(request).put("notice", new Notice(good, text));
-        return redirect(target);
-    }
-
-    private static ModelAndView redirect(String target) {
-        RedirectView view = new RedirectView(target);
-        view.setExposeModelAttributes(false);
-        view.setStatusCode(HttpStatus.SEE_OTHER); // this also keeps the address relative
-        return new ModelAndView(view);
     }
 }

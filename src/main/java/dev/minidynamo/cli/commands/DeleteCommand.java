@@ -102,6 +102,7 @@ public final class DeleteCommand extends AbstractKeyCommand {
         }
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again if there is no terminal
     private static boolean confirm(long keys, String beginning) {
         String which =
                 (keys == 1 ? "1 key" : keys + " keys")

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,14 @@ public final class DisplayFormat {
     public static final String NONE = "–";
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
+
+    /** Formats a moment with its time zone. Scripts convert it to the time zone of the browser. */
+    public static String date(long millis) {
+        return DATE.format(Instant.ofEpochMilli(millis));
+    }
 
     /**
      * Formats a time of day in the time zone of this machine, such as 15:32:07. Scripts convert it

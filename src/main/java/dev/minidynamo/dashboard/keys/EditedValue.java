@@ -9,10 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.Charset;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The value that a form asks to store. What the user has not changed stays as it was.
@@ -23,8 +20,8 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
 
     private static final String TEXT_TYPE = "text/plain; charset=utf-8";
 
-    private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
-    private static final Pattern AFTER_LINE = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
+    /** The longest time that is expected between two sendings of one form. */
+    private static final long RESEND_MILLIS = 60_000;
 
     /**
      * Returns the value of a form; throws a {@link KeysException} if a field is not valid.
@@ -35,75 +32,46 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
     public static EditedValue of(
             ValueForm form, @Nullable StoredValue base, @Nullable Body file, long nowMillis) {
         String type = form.type();
-        if (type.isEmpty()) {
-            type = file == null ? TEXT_TYPE : file.contentType();
+        if (file != null && (type.isEmpty() || type.equals(form.shownType()))) {
+            type = file.contentType(); // the type that was shown describes other bytes
+        } else if (type.isEmpty()) {
+            type = TEXT_TYPE;
         }
         if (type.isEmpty() || !KeyLimits.isContentType(type)) {
             throw new KeysException(
                     "The type must have at most 255 characters of printable ASCII.");
         }
-        byte[] bytes = file == null ? bytes(form.value(), base, type) : file.bytes();
+        byte[] bytes = file == null ? bytes(form, base, type) : file.bytes();
         return new EditedValue(bytes, type, expiry(form, nowMillis));
     }
 
-    private static byte[] bytes(@Nullable String typed, @Nullable StoredValue base, String type) {
+    private static byte[] bytes(ValueForm form, @Nullable StoredValue base, String type) {
+        String typed = form.value();
         if (typed == null) {
             if (base == null) {
                 throw new KeysException("The value is missing.");
             }
             return base.bytes();
         }
-        String before = base == null ? null : base.text();
-        String text = withLineEndsOf(before == null ? "" : before, typed);
-        return base != null && text.equals(before) ? base.bytes() : encode(text, type);
-    }
-
-    /**
-     * Restores the line ends, which a browser makes all the same. The lines before and after the
-     * edit keep theirs, and the lines in between get the first one of the original.
-     */
-    private static String withLineEndsOf(String original, String typed) {
-        String usual =
-                LINE_END.matcher(original)
-                        .results()
-                        .map(end -> end.group())
-                        .findFirst()
-                        .orElse("\n");
-        List<String> old = List.of(AFTER_LINE.split(original));
-        List<String> lines = new ArrayList<>(List.of(AFTER_LINE.split(withEnds(typed, usual))));
-        int common = Math.min(old.size(), lines.size());
-        int head = 0;
-        while (head < common && withEnds(old.get(head), usual).equals(lines.get(head))) {
-            lines.set(head, old.get(head));
-            head++;
+        TextMapping mapping = form.textMapping();
+        if (base != null
+                && mapping.equals(base.mapping())
+                && TextMapping.withLineFeeds(typed).equals(base.text())) {
+            return base.bytes(); // even if the type now names another charset
         }
-        for (int fromEnd = 1; fromEnd <= common - head; fromEnd++) {
-            String line = old.get(old.size() - fromEnd);
-            if (!withEnds(line, usual).equals(lines.get(lines.size() - fromEnd))) {
-                break;
-            }
-            lines.set(lines.size() - fromEnd, line);
-        }
-        return String.join("", lines);
-    }
-
-    private static String withEnds(String text, String lineEnd) {
-        return LINE_END.matcher(text).replaceAll(lineEnd);
-    }
-
-    private static byte[] encode(String text, String type) {
         Charset charset;
         try {
             charset = ValueTextDecoder.charsetOf(type);
         } catch (IllegalArgumentException e) {
             throw new KeysException("The charset in the type is unknown.");
         }
-        if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
+        byte[] bytes = mapping.bytesOf(typed, charset);
+        if (bytes == null) {
             throw new KeysException(
                     "The text has characters that %s cannot store. Remove them, or change the charset in the type to utf-8."
                             .formatted(charset));
         }
-        return text.getBytes(charset);
+        return bytes;
     }
 
     private static long expiry(ValueForm form, long nowMillis) {
@@ -133,6 +101,12 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
         return hasContentOf(stored) && expiresAtMillis == stored.expiresAtMillis();
     }
 
+    /** Whether the stored value is what the same form has written a moment ago. */
+    public boolean isRepetitionOf(StoredValue stored) {
+        long later = expiresAtMillis - stored.expiresAtMillis();
+        return hasContentOf(stored) && later >= 0 && later < RESEND_MILLIS;
+    }
+
     private boolean hasContentOf(StoredValue stored) {
         return Arrays.equals(bytes, stored.bytes()) && type.equals(stored.type());
     }
@@ -145,7 +119,10 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
         if (base != null && hasContentOf(base)) {
             return null;
         }
-        String before = base != null && type.equals(base.type()) ? base.text() : null;
+        String before =
+                base != null && type.equals(base.type())
+                        ? ValueTextDecoder.decode(base.bytes(), type)
+                        : null;
         if (!JsonText.isJsonType(type) && (before == null || !JsonText.isDocument(before))) {
             return null;
         }

@@ -55,11 +55,8 @@ final class JsonText {
                 .formatted(place.getLineNr(), place.getColumnNr(), reason);
     }
 
-    /** Indents a document that is on one line. Returns any other text as it is. */
+    /** Indents a valid document. Returns it as it is if it would become too long. */
     static String indented(String text) {
-        if (text.strip().lines().count() != 1 || !isDocument(text)) {
-            return text;
-        }
         StringBuilder out = new StringBuilder();
         int depth = 0;
         char previous = ' ';
@@ -79,7 +76,25 @@ final class JsonText {
             previous = c;
             i = end;
         }
-        return out.length() > MAX_INDENTED_CHARACTERS ? text : out.toString();
+        return out.length() > MAX_INDENTED_CHARACTERS ? text : out + blanksAtEnd(text);
+    }
+
+    /** Writes valid JSON on one line, with {@code gap} after each comma and colon. */
+    static String onOneLine(String text, String gap) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            int end = c == '"' ? endOfString(text, i) : i;
+            if (!Character.isWhitespace(c)) {
+                out.append(text, i, end + 1).append(c == ':' || c == ',' ? gap : "");
+            }
+            i = end;
+        }
+        return out + blanksAtEnd(text);
+    }
+
+    private static String blanksAtEnd(String text) {
+        return text.substring(text.stripTrailing().length());
     }
 
     /** Returns the index of the quote that ends the string which begins at {@code start}. */

@@ -1,53 +1,188 @@
 package dev.minidynamo.dashboard.keys;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.minidynamo.client.EncodedKey;
 import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.KeyFolderPage;
+import dev.minidynamo.store.storage.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.URLDecoder;
-import java.util.LinkedHashMap;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * One page of the list of keys.
+ * One page of the list: folders, and then keys.
  *
- * @param groups the parts after the prefix that several keys of this page share
+ * @param total the keys of all pages; null if the nodes cannot count them
  * @param next the cursor of the next page, if there is one
  * @param caveat why the list may be wrong; usually empty
  */
 public record KeyListing(
-        List<Row> rows, List<KeyPart> groups, @Nullable String next, String caveat) {
+        List<Row> rows, @Nullable KeyCount total, @Nullable String next, String caveat) {
 
-    /** A key, whose visible text is {@code parent} followed by {@code name}. */
-    public record Row(EncodedKey key, String parent, String name, long bytes, long writtenMillis) {
+    /**
+     * A folder or a key, whose visible text is {@code parent} followed by {@code name}.
+     *
+     * @param expiresAtMillis {@link Cell#NEVER} for a folder, or if it is not known
+     */
+    public record Row(
+            EncodedKey key,
+            boolean folder,
+            String parent,
+            String name,
+            KeyCount count,
+            long expiresAtMillis) {
 
-        static Row of(KeyPage.Entry entry) {
-            EncodedKey key = KeysAddress.ofBytes(URLDecoder.decode(entry.keyEncoded(), ISO_8859_1));
-            String visible = key.visible();
-            String parent = KeyPart.parentOf(visible);
-            return new Row(
-                    key,
-                    parent,
-                    visible.substring(parent.length()),
-                    entry.valueBytes(),
-                    entry.writtenAtMillis());
+        static Row of(
+                String bytes, boolean folder, String prefix, KeyCount count, long expiresAtMillis) {
+            EncodedKey key = KeysAddress.ofBytes(bytes);
+            int parents = (int) prefix.chars().filter(c -> c == '/' || c == ':').count();
+            String parent =
+                    KeyPart.of(key).stream()
+                            .limit(parents)
+                            .map(KeyPart::label)
+                            .collect(Collectors.joining());
+            String name = key.visible().substring(parent.length());
+            return name.isEmpty()
+                    ? new Row(key, folder, "", parent, count, expiresAtMillis)
+                    : new Row(key, folder, parent, name, count, expiresAtMillis);
         }
     }
 
-    static KeyListing of(KeyPage page, EncodedKey prefix, String caveat) {
-        List<Row> rows = page.keys().stream().map(Row::of).toList();
-        Map<KeyPart, Integer> sizes = new LinkedHashMap<>();
-        for (Row row : rows) {
-            KeyPart.of(row.key).stream()
-                    .filter(part -> part.prefix().encoded().length() > prefix.encoded().length())
-                    .findFirst()
-                    .ifPresent(group -> sizes.merge(group, 1, Integer::sum));
+    /**
+     * Merges the pages of the nodes, which have one row more than the result.
+     *
+     * @param enough whether these nodes are known to have every acknowledged write
+     */
+    static KeyListing of(
+            KeyFolderQuery query, Map<String, KeyFolderPage> pages, boolean enough, String caveat) {
+        NavigableMap<String, Map<String, KeyFolderPage.Row>> byName = new TreeMap<>(query::compare);
+        Map<String, Map<String, Tally>> totals = new HashMap<>();
+        pages.forEach((node, page) -> {
+            totals.put(node, page.total());
+            page.rows()
+                    .forEach(row ->
+                            byName.computeIfAbsent(row.name(), _ -> new HashMap<>())
+                                    .put(node, row));
+        });
+        String next = null;
+        while (byName.size() >= query.limit()) {
+            byName.pollLastEntry();
+            next = cursorOf(byName.lastKey());
         }
-        sizes.values().removeIf(size -> size < 2);
-        return new KeyListing(rows, List.copyOf(sizes.keySet()), page.cursor(), caveat);
+        List<Row> rows =
+                byName.values().stream()
+                        .map(byNode -> merge(query, pages.keySet(), byNode, enough))
+                        .toList();
+        return new KeyListing(rows, KeyCount.of(totals, enough), next, caveat);
+    }
+
+    /** A folder that has only one key is shown as this key. */
+    private static Row merge(
+            KeyFolderQuery query,
+            Set<String> nodes,
+            Map<String, KeyFolderPage.Row> byNode,
+            boolean enough) {
+        Map<String, Map<String, Tally>> counts = new HashMap<>();
+        nodes.forEach(node -> counts.put(node, Map.of()));
+        byNode.forEach((node, row) -> counts.put(node, row.byOwners()));
+        KeyCount count = KeyCount.of(counts, enough);
+        KeyFolderPage.Row newest =
+                Collections.max(
+                        byNode.values(), Comparator.comparingLong(row -> sum(row).newestMillis()));
+        boolean oneKey =
+                byNode.values().stream()
+                        .allMatch(row -> row.key().equals(newest.key()) && sum(row).keys() == 1);
+        if (!oneKey) {
+            return Row.of(newest.name(), true, query.prefix(), count, Cell.NEVER);
+        }
+        // A read returns the newest copy, even if only one owner has it.
+        Tally tally = sum(newest);
+        Map<String, KeyCount.Share> shares = new HashMap<>();
+        for (String node : nodes) {
+            KeyFolderPage.Row row = byNode.get(node);
+            boolean owner =
+                    newest.byOwners().keySet().stream()
+                            .anyMatch(owners -> KeyCount.isOwner(node, owners));
+            shares.put(
+                    node,
+                    new KeyCount.Share(
+                            row == null ? 0 : 1,
+                            owner ? 1 : 0,
+                            row != null && sum(row).newestMillis() < tally.newestMillis()));
+        }
+        return Row.of(
+                newest.key(),
+                false,
+                query.prefix(),
+                new KeyCount(tally, count.certain(), shares),
+                newest.expiresAtMillis());
+    }
+
+    private static Tally sum(KeyFolderPage.Row row) {
+        return KeyCount.sum(row.byOwners());
+    }
+
+    /** Converts a list of {@code /kv}, which has no folders. */
+    static KeyListing of(KeyFolderQuery query, KeyPage page, String caveat) {
+        List<Row> rows = new ArrayList<>();
+        Predicate<String> matcher = query.matcher();
+        for (KeyPage.Entry entry : page.keys()) {
+            String key = new String(entry.keyBytes(), StandardCharsets.ISO_8859_1);
+            Tally tally = new Tally(1, entry.valueBytes(), 0, entry.writtenAtMillis());
+            if (matcher.test(key)) {
+                rows.add(
+                        Row.of(
+                                key,
+                                false,
+                                query.prefix(),
+                                new KeyCount(tally, true, Map.of()),
+                                Cell.NEVER));
+            }
+        }
+        return new KeyListing(rows, null, page.cursor(), caveat);
+    }
+
+    /** A cursor has the form of those of {@code /kv}, so that saved addresses keep their place. */
+    private static String cursorOf(String name) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(name.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns the name that a cursor has; throws a {@link KeysException} if it has none. */
+    static String nameOf(String cursor) {
+        try {
+            return cursor.isEmpty()
+                    ? ""
+                    : new String(
+                            Key.of(Base64.getUrlDecoder().decode(cursor)).bytes(),
+                            StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException e) {
+            throw new KeysException("The cursor in this address is not valid.");
+        }
+    }
+
+    KeyListing without(Predicate<Row> gone) {
+        return new KeyListing(rows.stream().filter(gone.negate()).toList(), total, next, caveat);
+    }
+
+    /** Returns the number of keys of the largest folder on this page, and at least 1. */
+    public long mostKeys() {
+        return rows.stream().mapToLong(row -> row.count.tally().keys()).reduce(1, Math::max);
     }
 }

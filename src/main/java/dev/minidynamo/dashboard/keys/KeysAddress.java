@@ -20,13 +20,15 @@ import java.util.StringJoiner;
  * page is a changed copy of its address, so the list keeps its place.
  *
  * @param prefix has an empty text for all keys
- * @param cursor the node's cursor for this page; empty for the first page
+ * @param pattern has an empty text, or a {@code *}; then the prefix is what precedes the first one
+ * @param cursor the cursor of this page; empty for the first page
  * @param back the cursors of the pages before this one, without the first page. Nodes list only
  *     forwards, so the address remembers the way back
  * @param version the version of the sibling that is edited or downloaded; may be empty
  */
 public record KeysAddress(
         EncodedKey prefix,
+        EncodedKey pattern,
         String cursor,
         List<String> back,
         View view,
@@ -38,7 +40,8 @@ public record KeysAddress(
         NOTHING,
         VALUE,
         NEW,
-        DELETE
+        DELETE,
+        DELETE_FOLDER
     }
 
     /** Keeps an address within the 8 KB that proxies allow. The earliest cursors are dropped. */
@@ -47,7 +50,7 @@ public record KeysAddress(
     private static final EncodedKey NO_PREFIX = new EncodedKey("", "");
 
     public static final KeysAddress ALL_KEYS =
-            new KeysAddress(NO_PREFIX, "", List.of(), View.NOTHING, null, "");
+            new KeysAddress(NO_PREFIX, NO_PREFIX, "", List.of(), View.NOTHING, null, "");
 
     /**
      * Parses a query as it was sent, because a key need not be text. Without a prefix, the list
@@ -59,16 +62,26 @@ public record KeysAddress(
         Map<String, String> fields = fields(query == null ? "" : query);
         String keyBytes = fields.getOrDefault("key", "");
         EncodedKey key = keyBytes.isEmpty() ? null : ofBytes(keyBytes);
-        String prefix = fields.get("prefix");
+        String prefix = fields.getOrDefault("prefix", KeyPart.parentOf(keyBytes));
+        String find = fields.get("find"); // unlike in a prefix, * is no ordinary character here
+        if (find != null) {
+            prefix = find.split("\\*", -1)[0];
+        }
         String back = fields.getOrDefault("back", "");
         View view;
-        if (key == null) {
+        if (key == null
+                && fields.containsKey("deleteFolder")
+                && find == null
+                && !prefix.isEmpty()) {
+            view = View.DELETE_FOLDER;
+        } else if (key == null) {
             view = fields.containsKey("new") ? View.NEW : View.NOTHING;
         } else {
             view = fields.containsKey("delete") ? View.DELETE : View.VALUE;
         }
         return new KeysAddress(
-                ofBytes(prefix == null ? KeyPart.parentOf(keyBytes) : prefix),
+                ofBytes(prefix),
+                find == null || find.equals(prefix) ? NO_PREFIX : ofBytes(find),
                 fields.getOrDefault("cursor", ""),
                 back.isEmpty() ? List.of() : List.of(back.split("\\.")),
                 view,
@@ -100,9 +113,23 @@ public record KeysAddress(
         return URLDecoder.decode(prefix.encoded(), UTF_8);
     }
 
+    /** Returns the text of the field Find. */
+    public String search() {
+        return hasPattern() ? URLDecoder.decode(pattern.encoded(), UTF_8) : typedPrefix();
+    }
+
+    /** Whether the list is that of a folder. */
+    public boolean isFolder() {
+        return !hasPattern() && (prefix.text().endsWith("/") || prefix.text().endsWith(":"));
+    }
+
+    public boolean hasPattern() {
+        return !pattern.encoded().isEmpty();
+    }
+
     /** Returns the first page of another prefix. */
     public KeysAddress list(EncodedKey other) {
-        return new KeysAddress(other, "", List.of(), View.NOTHING, null, "");
+        return new KeysAddress(other, NO_PREFIX, "", List.of(), View.NOTHING, null, "");
     }
 
     public KeysAddress first() {
@@ -126,7 +153,7 @@ public record KeysAddress(
     }
 
     private KeysAddress page(String pageCursor, List<String> earlier) {
-        return new KeysAddress(prefix, pageCursor, earlier, View.NOTHING, null, "");
+        return new KeysAddress(prefix, pattern, pageCursor, earlier, View.NOTHING, null, "");
     }
 
     public KeysAddress open(EncodedKey other) {
@@ -145,18 +172,22 @@ public record KeysAddress(
         return beside(View.DELETE, key, "");
     }
 
+    public KeysAddress folderDeletion() {
+        return beside(View.DELETE_FOLDER, null, "");
+    }
+
     public KeysAddress sibling(String siblingVersion) {
         return beside(View.VALUE, key, siblingVersion);
     }
 
     private KeysAddress beside(View shown, @Nullable EncodedKey shownKey, String shownVersion) {
-        return new KeysAddress(prefix, cursor, back, shown, shownKey, shownVersion);
+        return new KeysAddress(prefix, pattern, cursor, back, shown, shownKey, shownVersion);
     }
 
     /** Returns the query, with its question mark. */
     public String query() {
         StringJoiner query = new StringJoiner("&", "?", "");
-        query.add("prefix=" + prefix.encoded());
+        query.add(hasPattern() ? "find=" + pattern.encoded() : "prefix=" + prefix.encoded());
         if (!cursor.isEmpty()) {
             query.add("cursor=" + EncodedKey.encode(cursor));
         }
@@ -169,8 +200,11 @@ public record KeysAddress(
         if (!version.isEmpty()) {
             query.add("version=" + EncodedKey.encode(version));
         }
-        if (view == View.NEW || view == View.DELETE) {
-            query.add(view == View.NEW ? "new" : "delete");
+        switch (view) {
+            case NEW -> query.add("new");
+            case DELETE -> query.add("delete");
+            case DELETE_FOLDER -> query.add("deleteFolder");
+            case NOTHING, VALUE -> {}
         }
         return query.toString();
     }

@@ -1,8 +1,10 @@
 package dev.minidynamo.dashboard.keys;
 
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
 import dev.minidynamo.client.ClientException;
@@ -19,11 +21,16 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.CopyPoller;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.storage.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
+import tools.jackson.databind.JsonNode;
+
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -39,14 +46,11 @@ import java.util.function.Function;
 @Service
 public class KeysService {
 
-    /** About one screen. */
-    static final int KEYS_PER_PAGE = 25;
-
     /** Each export holds a page or two of values in memory. */
     static final int MAX_EXPORTS = 2;
 
     /** With a second between them, these outlast a short overload. */
-    private static final int MAX_EXPORT_ATTEMPTS = 5;
+    private static final int MAX_PATIENT_ATTEMPTS = 5;
 
     /** Longer than a node's own timeout, so that the page shows the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
@@ -54,9 +58,11 @@ public class KeysService {
     /** Short, because the page can do without the copies of a node. */
     private static final Duration COPIES_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final int INSUFFICIENT_STORAGE = 507;
+
     private record MultipleChoices(List<SiblingValue> values) {}
 
-    private static final String BELOW_QUORUM =
+    static final String BELOW_QUORUM =
             "Too few nodes answer for the usual read, so this may be old or incomplete.";
 
     private final ClusterPoller poller;
@@ -68,19 +74,21 @@ public class KeysService {
         this.http = http;
     }
 
-    public KeyListing list(EncodedKey prefix, String cursor) {
+    /** Returns a page of {@code /kv}, for nodes that cannot count their folders. */
+    KeyListing list(KeyFolderQuery folders, String cursor, String caveat) {
+        byte[] prefix = folders.prefix().getBytes(StandardCharsets.ISO_8859_1);
+        int limit = KeyListService.ROWS_PER_PAGE;
         KeyQuery query = KeyQuery.NONE.withoutRepair();
-        ServerAnswer answer =
-                ask(nodes -> nodes.list(prefix.bytes(), cursor, KEYS_PER_PAGE, query));
-        String caveat = "";
-        if (answer.status() == HTTP_UNAVAILABLE) {
-            answer = ask(nodes -> nodes.list(prefix.bytes(), cursor, KEYS_PER_PAGE, query.r("1")));
-            caveat = BELOW_QUORUM;
+        ServerAnswer answer = ask(nodes -> nodes.list(prefix, cursor, limit, query));
+        boolean belowQuorum = answer.status() == HTTP_UNAVAILABLE;
+        if (belowQuorum) {
+            answer = ask(nodes -> nodes.list(prefix, cursor, limit, query.r("1")));
         }
         if (!answer.http().ok()) {
             throw failure(answer);
         }
-        return KeyListing.of(parse(answer, KeyPage.class), prefix, caveat);
+        return KeyListing.of(
+                folders, parse(answer, KeyPage.class), belowQuorum ? BELOW_QUORUM : caveat);
     }
 
     /** Reads a key without repairing it. */
@@ -149,6 +157,21 @@ public class KeysService {
      */
     public List<NodeCopy> copies(EncodedKey key, @Nullable String shown) {
         ClusterSnapshot snapshot = poller.snapshot();
+        return NodeCopy.all(snapshot, compare(key, snapshot), shown);
+    }
+
+    /**
+     * Returns the write that a change would replace although the read has not returned it, or null.
+     * A cart has none, because it keeps the values that its writer has not seen.
+     */
+    public @Nullable UnreadWrite unreadWrite(StoredKey read) {
+        ClusterSnapshot snapshot = poller.snapshot();
+        return snapshot.ring().keepsSiblings(read.key().key())
+                ? null
+                : UnreadWrite.of(compare(read.key(), snapshot), read);
+    }
+
+    private KeyCopyComparison compare(EncodedKey key, ClusterSnapshot snapshot) {
         CopyPoller copies = new CopyPoller(http); // not the live table's, which would get a row
         copies.choose(key.key());
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -159,11 +182,8 @@ public class KeysService {
                             threads.execute(
                                     () -> copies.poll(node.id(), node.address(), COPIES_TIMEOUT)));
         }
-        return NodeCopy.all(
-                snapshot,
-                copies.assemble(snapshot.shown().ids(), snapshot.ring(), System.currentTimeMillis())
-                        .compare(key.key(), snapshot.ring()),
-                shown);
+        return copies.assemble(snapshot.shown().ids(), snapshot.ring(), System.currentTimeMillis())
+                .compare(key.key(), snapshot.ring());
     }
 
     /** Passes the lines of an export to {@code output}; see {@link KeyExport}. */
@@ -173,12 +193,17 @@ public class KeysService {
                     MAX_EXPORTS + " exports are running. Try again when one has ended.");
         }
         try {
-            new KeyExport(client(MAX_EXPORT_ATTEMPTS), KeyQuery.NONE).run(prefix.bytes(), output);
+            new KeyExport(patientClient(), KeyQuery.NONE).run(prefix.bytes(), output);
         } catch (ClientException failure) {
             throw failure(failure);
         } finally {
             exports.release();
         }
+    }
+
+    /** Returns a client for long work. */
+    KeyClient patientClient() {
+        return client(MAX_PATIENT_ATTEMPTS);
     }
 
     private KeyClient client(int maxAttempts) {
@@ -205,12 +230,32 @@ public class KeysService {
         return body;
     }
 
+    /** Says what a refusal means for the user, and then what the node has said. */
     private static KeysException failure(ServerAnswer answer) {
+        JsonNode problem = answer.http().as(JsonNode.class);
+        boolean open =
+                problem != null && problem.path("outcome").asString("").equals("indeterminate");
+        String meaning =
+                switch (answer.status()) {
+                    case HTTP_UNAUTHORIZED ->
+                            "The nodes do not accept the API token of this dashboard.";
+                    case HTTP_ENTITY_TOO_LARGE -> "The value is too large.";
+                    case INSUFFICIENT_STORAGE -> "The nodes have no room for this.";
+                    default ->
+                            open
+                                    ? "Too few nodes have confirmed the change, but it may still"
+                                            + " take effect."
+                                    : "The cluster cannot do this now.";
+                };
         return new KeysException(
-                answer.http().refusal(answer.server().name()).replaceFirst("[^.]$", "$0."));
+                meaning
+                        + " "
+                        + answer.http()
+                                .refusal(answer.server().name())
+                                .replaceFirst("[^.]$", "$0."));
     }
 
-    private static KeysException failure(ClientException failure) {
+    static KeysException failure(ClientException failure) {
         boolean unreachable = failure.kind() == ClientException.Kind.UNREACHABLE;
         return new KeysException(unreachable ? "No node answers." : failure.sentence());
     }

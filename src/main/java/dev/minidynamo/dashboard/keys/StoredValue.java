@@ -8,21 +8,20 @@ import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Objects;
 
 /**
  * A value of a key, as the page shows it.
  *
- * @param text the value for the editor, with JSON indented; null if the value is not text
+ * @param text null if the value is not text
+ * @param mapping the way back from the text to the bytes; null if the value cannot be edited
  * @param expiresAtMillis {@link Cell#NEVER} if the value does not expire
  */
 public record StoredValue(
         byte[] bytes,
         @Nullable String text,
+        @Nullable TextMapping mapping,
         String type,
         long expiresAtMillis,
         String version,
@@ -32,15 +31,13 @@ public record StoredValue(
     /** Enough to recognise the format of a file. */
     private static final int HEX_BYTES = 128;
 
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
-
     static StoredValue of(SiblingValue value) {
         byte[] bytes = value.bytes();
-        String text = ValueTextDecoder.decode(bytes, value.contentType());
+        TextMapping.Shown shown = TextMapping.show(bytes, value.contentType());
         return new StoredValue(
                 bytes,
-                text == null ? null : JsonText.indented(text),
+                shown == null ? ValueTextDecoder.decode(bytes, value.contentType()) : shown.text(),
+                shown == null ? null : shown.mapping(),
                 value.contentType(),
                 Objects.requireNonNullElse(value.expiresAtMillis(), Cell.NEVER),
                 value.version(),
@@ -77,14 +74,7 @@ public record StoredValue(
      * Says why the value is not the JSON that its type announces; null if there is no such fault.
      */
     public @Nullable String jsonProblem() {
-        return text != null && JsonText.isJsonType(type) ? JsonText.problem(text) : null;
-    }
-
-    public String writtenDate() {
-        return DATE.format(Instant.ofEpochMilli(writtenMillis));
-    }
-
-    public String expiryDate() {
-        return DATE.format(Instant.ofEpochMilli(expiresAtMillis));
+        String decoded = JsonText.isJsonType(type) ? ValueTextDecoder.decode(bytes, type) : null;
+        return decoded == null ? null : JsonText.problem(decoded);
     }
 }

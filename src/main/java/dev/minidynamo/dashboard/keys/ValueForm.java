@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.store.model.Cell;
 
@@ -15,11 +16,14 @@ import java.util.Objects;
  * The fields of the editor. They are all text, so that a refused form is shown again as it was.
  *
  * @param name the key, if it is new
- * @param value null if the editor has no text, because the value is not text
+ * @param value null if the editor has no text, because the value has no {@link TextMapping}
  * @param expiry {@link #KEEP}, {@link #NEVER}, {@link #OTHER} or a number of seconds
  * @param expiresAt the time that {@link #KEEP} keeps, in milliseconds since 1970
  * @param seconds the time to live for {@link #OTHER}
  * @param seen the {@link StoredKey#versions} that the user has seen
+ * @param seenElsewhere the {@link UnreadWrite#version} about which the user has been asked
+ * @param mapping the {@link TextMapping#field} by which the text was made
+ * @param shownType the type with which the editor began
  */
 public record ValueForm(
         String name,
@@ -28,7 +32,10 @@ public record ValueForm(
         String expiry,
         String expiresAt,
         String seconds,
-        String seen) {
+        String seen,
+        String seenElsewhere,
+        String mapping,
+        String shownType) {
 
     static final String KEEP = "keep";
     static final String NEVER = "never";
@@ -41,11 +48,14 @@ public record ValueForm(
         expiresAt = requireNonNullElse(expiresAt, "");
         seconds = requireNonNullElse(seconds, "").strip();
         seen = requireNonNullElse(seen, "");
+        seenElsewhere = requireNonNullElse(seenElsewhere, "");
+        mapping = requireNonNullElse(mapping, "");
+        shownType = requireNonNullElse(shownType, "").strip();
     }
 
     /** Returns the editor for a new key, whose name begins with this text. */
     public static ValueForm ofNewKey(String name) {
-        return new ValueForm(name, "", "", NEVER, "", "", "");
+        return new ValueForm(name, "", "", NEVER, "", "", "", "", "", "");
     }
 
     /**
@@ -59,23 +69,45 @@ public record ValueForm(
         }
         List<StoredValue> merged = stored.value(version).map(List::of).orElse(stored.values());
         long expiresAt = latestExpiry(merged);
+        // The mapping of one value does not fit the text of another.
+        TextMapping mapping =
+                merged.stream().map(StoredValue::mapping).distinct().count() == 1
+                        ? base.mapping()
+                        : null;
         return new ValueForm(
                 "",
-                merged.size() > 1 && merged.stream().allMatch(ValueForm::isPlainLine)
-                        ? ConsoleResult.mergedText(
-                                merged.stream()
-                                        .map(StoredValue::text)
-                                        .filter(Objects::nonNull)
-                                        .toList())
-                        : base.text(),
+                text(merged),
                 base.type(),
                 expiresAt == Cell.NEVER ? NEVER : KEEP,
                 expiresAt == Cell.NEVER ? "" : String.valueOf(expiresAt),
                 "",
-                stored.versions());
+                stored.versions(),
+                "",
+                Objects.requireNonNullElse(mapping, TextMapping.PLAIN).field(),
+                base.type());
     }
 
-    /** Such values can be merged into a list. For others, the editor begins with the newest. */
+    /** Returns the text with which the editor begins; null if one of the values has none. */
+    private static @Nullable String text(List<StoredValue> values) {
+        if (values.stream().anyMatch(value -> value.mapping() == null)) {
+            return null;
+        }
+        boolean oneMapping = values.stream().map(StoredValue::mapping).distinct().count() == 1;
+        List<String> texts =
+                values.stream()
+                        .map(value ->
+                                Objects.requireNonNull(
+                                        oneMapping
+                                                ? value.text()
+                                                : ValueTextDecoder.decode(
+                                                        value.bytes(), value.type())))
+                        .toList();
+        return values.size() > 1 && values.stream().allMatch(ValueForm::isPlainLine)
+                ? ConsoleResult.mergedText(texts)
+                : String.join("\n", texts);
+    }
+
+    /** Such values can be merged into a list. Others stand one after the other. */
     private static boolean isPlainLine(StoredValue value) {
         String text = value.text();
         return text != null
@@ -93,10 +125,22 @@ public record ValueForm(
     }
 
     /** Returns this form for a user who has now seen what another client wrote. */
-    public ValueForm havingSeen(StoredKey stored) {
-        return value == null
-                ? of(stored, "")
-                : new ValueForm(name, value, type, expiry, expiresAt, seconds, stored.versions());
+    public ValueForm havingSeen(StoredKey stored, @Nullable UnreadWrite elsewhere) {
+        return new ValueForm(
+                name,
+                value,
+                type,
+                expiry,
+                expiresAt,
+                seconds,
+                stored.versions(),
+                elsewhere == null ? "" : elsewhere.version(),
+                mapping,
+                shownType);
+    }
+
+    public TextMapping textMapping() {
+        return TextMapping.ofField(mapping);
     }
 
     /** Returns the time that the form can keep, or {@link Cell#NEVER}. */

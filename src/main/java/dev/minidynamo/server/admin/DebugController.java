@@ -4,6 +4,7 @@ import dev.minidynamo.client.BuildVersion;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
@@ -33,6 +34,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
+import java.io.File;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,13 +54,19 @@ final class DebugController {
     private final Node node;
     private final LinkFaults linkFaults;
     private final ApiOptions options;
+    private final Settings settings;
 
     DebugController(
-            EventLoopCaller loopCaller, Node node, LinkFaults linkFaults, ApiOptions options) {
+            EventLoopCaller loopCaller,
+            Node node,
+            LinkFaults linkFaults,
+            ApiOptions options,
+            Settings settings) {
         this.loopCaller = loopCaller;
         this.node = node;
         this.linkFaults = linkFaults;
         this.options = options;
+        this.settings = settings;
     }
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
@@ -69,6 +77,7 @@ final class DebugController {
     @GetMapping("/status")
     ResponseEntity<NodeReport> status() {
         NodeStatus status = loopCaller.call(node::status);
+        File folder = settings.dataOf(status.node()).toFile();
         return json(
                 new NodeReport(
                         status.node(),
@@ -90,7 +99,8 @@ final class DebugController {
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(
                                 loopCaller.call(() -> node.catchUp().partitionsToCompare())),
-                        options.defaultMode().name().toLowerCase(Locale.ROOT)));
+                        options.defaultMode().name().toLowerCase(Locale.ROOT),
+                        new NodeReport.DiskSpace(folder.getUsableSpace(), folder.getTotalSpace())));
     }
 
     @GetMapping("/hints")

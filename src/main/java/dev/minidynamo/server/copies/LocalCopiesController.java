@@ -8,6 +8,9 @@ import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.KeyFolderPage;
+import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.KeyFolderScan;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -36,11 +39,13 @@ public final class LocalCopiesController {
     private static final int MAX_CURSOR = 0xffff;
 
     private final EventLoopCaller loopCaller;
+    private final Node node;
     private final LocalCopiesReader reader;
     private final Semaphore readPermits = new Semaphore(MAX_READS);
 
     LocalCopiesController(EventLoopCaller loopCaller, Node node) {
         this.loopCaller = loopCaller;
+        this.node = node;
         this.reader = loopCaller.call(() -> new LocalCopiesReader(node));
     }
 
@@ -73,8 +78,21 @@ public final class LocalCopiesController {
         if (cursor < 0 || cursor > MAX_CURSOR) {
             throw ProblemException.badRequest("cursor must be the cursor of the page before");
         }
-        NodeId node = node(target);
-        return this.<HintPage>read(done -> reader.hints(node, cursor, done));
+        NodeId id = node(target);
+        return this.<HintPage>read(done -> reader.hints(id, cursor, done));
+    }
+
+    /** Changes nothing. The method is POST because a long prefix does not fit into a URL twice. */
+    @PostMapping("/copies/folders")
+    ResponseEntity<String> folders(@RequestBody KeyFolderQuery query) {
+        return this.<KeyFolderPage>read(done ->
+                new KeyFolderScan(
+                                node.environment().scheduler(),
+                                node.store().cells(),
+                                node.ring(),
+                                query,
+                                node.failureDetector().clusterMillis())
+                        .run(done));
     }
 
     private static NodeId node(String name) {

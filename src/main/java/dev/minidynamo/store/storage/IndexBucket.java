@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -271,6 +272,13 @@ final class IndexBucket {
         Key key() {
             int from = bucket.keyAt(index) + LENGTH_BYTES;
             return Key.of(Arrays.copyOfRange(bucket.keys, from, from + bucket.keyLength(index)));
+        }
+
+        /** Returns the key with one character for each byte. */
+        String keyText() {
+            int from = bucket.keyAt(index) + LENGTH_BYTES;
+            return new String(
+                    bucket.keys, from, bucket.keyLength(index), StandardCharsets.ISO_8859_1);
         }
 
         /**

@@ -26,7 +26,7 @@ class EditedValueTest {
     private static final long EXPIRY = 5_000_123;
     private static final String LATIN = "text/plain; charset=iso-8859-1";
 
-    private static StoredValue stored(byte[] bytes, String type, Long expiry) {
+    static StoredValue stored(byte[] bytes, String type, Long expiry) {
         String version = "1-n1-" + new String(bytes, ISO_8859_1).hashCode();
         return StoredValue.of(new SiblingValue(null, bytes, type, version, "n1", 1, expiry));
     }
@@ -40,20 +40,33 @@ class EditedValueTest {
                 new StoredKey(new EncodedKey("k", "k"), "n1", List.of(values), "", ""), "");
     }
 
-    private static EditedValue edited(StoredValue value, UnaryOperator<String> edit) {
+    static EditedValue edited(StoredValue value, UnaryOperator<String> edit) {
         ValueForm shown = formOf(value);
         String sent =
                 shown.value() == null
                         ? null
                         : edit.apply(shown.value()).replaceAll("\r\n|\r|\n", "\r\n");
         ValueForm form =
-                new ValueForm("", sent, shown.type(), shown.expiry(), shown.expiresAt(), "", "");
+                new ValueForm(
+                        "",
+                        sent,
+                        shown.type(),
+                        shown.expiry(),
+                        shown.expiresAt(),
+                        "",
+                        "",
+                        "",
+                        shown.mapping(),
+                        shown.shownType());
         return EditedValue.of(form, value, null, NOW);
     }
 
     private static EditedValue entered(String text, String type, String expiry, String seconds) {
         return EditedValue.of(
-                new ValueForm("", text, type, expiry, "999", seconds, ""), null, null, NOW);
+                new ValueForm("", text, type, expiry, "999", seconds, "", "", "", ""),
+                null,
+                null,
+                NOW);
     }
 
     @Test
@@ -103,7 +116,7 @@ class EditedValueTest {
 
         assertThat(edited(mixed, text -> text.replace("c", "x\ny")).bytes())
                 .asString(UTF_8)
-                .isEqualTo("a\r\nb\nx\r\ny\r\nd\ne\rf");
+                .isEqualTo("a\r\nb\nx\ny\r\nd\ne\rf");
         assertThat(entered("a\r\nb", "", "never", "").bytes()).asString(UTF_8).isEqualTo("a\nb");
     }
 
@@ -142,6 +155,25 @@ class EditedValueTest {
     }
 
     @Test
+    void aFileNeverInheritsTheTypeOfTheOldValue() {
+        StoredValue old = stored("soup", LATIN);
+        Body file = new Body("text/plain", "crème".getBytes(UTF_8));
+        ValueForm retyped = new ValueForm("", "", "text/x-own", "never", "", "", "", "", "", LATIN);
+
+        assertThat(EditedValue.of(formOf(old), old, file, NOW).type()).isEqualTo("text/plain");
+        assertThat(EditedValue.of(retyped, old, file, NOW).type()).isEqualTo("text/x-own");
+    }
+
+    @Test
+    void aFormThatIsSentAgainRepeatsItsWrite() {
+        EditedValue again = entered("a", "a/b", "60", "");
+
+        assertThat(again.isRepetitionOf(stored(new byte[] {'a'}, "a/b", NOW + 59_000))).isTrue();
+        assertThat(again.isRepetitionOf(stored(new byte[] {'b'}, "a/b", NOW + 59_000))).isFalse();
+        assertThat(again.isRepetitionOf(stored(new byte[] {'a'}, "a/b", null))).isFalse();
+    }
+
+    @Test
     void anEditThatBreaksJsonIsPointedOutWhateverTheType() {
         StoredValue untyped = stored("{\"a\":1}", "application/octet-stream");
 
@@ -159,6 +191,15 @@ class EditedValueTest {
 
         assertThat(merge.value()).isEqualTo("milk, bread, eggs");
         assertThat(merge.expiry()).isEqualTo("never");
-        assertThat(formOf(lasting, stored("[]", "application/json")).value()).isEqualTo("[]");
+    }
+
+    @Test
+    void aMergeOfOtherValuesBeginsWithAllOfThem() {
+        StoredValue json = stored("[1]", "application/json");
+
+        assertThat(formOf(json, stored("[2]", "application/json")).value())
+                .isEqualTo("[\n  1\n]\n[\n  2\n]");
+        assertThat(formOf(stored("milk", "text/plain"), json).value()).isEqualTo("milk\n[1]");
+        assertThat(formOf(stored("\0", "image/png"), json).value()).isNull();
     }
 }

@@ -29,12 +29,6 @@ class JsonTextTest {
                         """);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "12", "{\"a\":", "[1] [2]", "{\n\t\"own\":[1,2]\n}", "[INFO] text"})
-    void otherTextsAreNotIndented(String text) {
-        assertThat(JsonText.indented(text)).isEqualTo(text);
-    }
-
     @Test
     void aTextThatWouldBecomeTooLongIsNotIndented() {
         String json = "[" + "1,".repeat(JsonText.MAX_INDENTED_CHARACTERS / 4) + "1]";

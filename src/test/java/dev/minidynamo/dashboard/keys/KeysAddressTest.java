@@ -24,6 +24,20 @@ class KeysAddressTest {
     }
 
     @Test
+    void findTakesAPatternButAPrefixKeepsItsStar() {
+        KeysAddress pattern = KeysAddress.parse("find=user%2F*%2Fname");
+
+        assertThat(pattern.typedPrefix()).isEqualTo("user/");
+        assertThat(followed(pattern.next("c1")).search()).isEqualTo("user/*/name");
+        assertThat(KeysAddress.parse("find=user")).isEqualTo(KeysAddress.parse("prefix=user"));
+        assertThat(KeysAddress.parse("prefix=a*").hasPattern()).isFalse();
+        assertThat(KeysAddress.parse("find=a*&deleteFolder").view())
+                .isEqualTo(KeysAddress.View.NOTHING);
+        assertThat(KeysAddress.parse("prefix=&deleteFolder").view())
+                .isEqualTo(KeysAddress.View.NOTHING);
+    }
+
+    @Test
     void previousLeadsBackThroughEveryPage() {
         KeysAddress first = KeysAddress.parse("prefix=a");
         KeysAddress second = followed(first.next("c1"));

@@ -96,6 +96,10 @@ class ConsoleIT {
             seen(page.locator(".stored .value")).hasText("as it was");
             seen(page.locator("#export")).isVisible();
             seen(page.locator("form[method=post], #delete, #new-key")).hasCount(0);
+            for (String query : List.of("prefix=k", "prefix=k&deleteFolder", "import")) {
+                page.navigate(url + "/keys?" + query);
+                seen(page.locator("form[method=post], #import, #delete-folder")).hasCount(0);
+            }
 
             for (String path :
                     List.of(
@@ -104,6 +108,9 @@ class ConsoleIT {
                             "/control/scenarios/handoff",
                             "/control/samples",
                             "/keys?key=kept&delete",
+                            "/keys?prefix=k&deleteFolder&start=a&count=1&newest=9999999999999",
+                            "/keys?import",
+                            "/keys/upload",
                             "/console?operation=put&key=kept&value=other")) {
                 assertThat(cluster.send("POST", url + path, "", "Origin", url).statusCode())
                         .as(path)

@@ -41,6 +41,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,18 +154,26 @@ class KeysPageIT {
     @Test
     void keysAreFoundByPrefixAndByTheirPartsForwardsAndBack() {
         open("");
-        page.locator(".prefixes").getByText("user/").click();
-        seen(rows().first()).hasText("user/000/avatar");
+        rows().getByText("user/").click();
+        seen(rows().first()).hasText("user/000/");
         seen(rows()).hasCount(25);
         page.locator("#next").click();
         page.locator("#next").click();
-        seen(rows().first()).hasText("user/016/profile");
+        seen(rows().first()).hasText("user/050/");
+        seen(page.locator("#next")).isInViewport();
         page.locator("#previous").click();
-        seen(rows().first()).hasText("user/008/name");
+        seen(rows().first()).hasText("user/025/");
         rows().first().click();
-        page.locator("#key h2").getByText("008/").click();
         seen(rows()).hasCount(3);
+        seen(page.locator("#key-list .expiry")).hasText("expires in 6 d");
+        rows().first().click();
+        page.locator("#key h2").getByText("user/").click();
+        seen(rows()).hasCount(25);
 
+        find("user/*7/name");
+        seen(rows().first()).hasText("user/007/name");
+        page.locator("#next").click();
+        seen(rows().first()).hasText("user/257/name");
         find("twin");
         seen(rows())
                 .hasText(new String[] {"twin", "twin\\x0a", "twin␣", "twin␣␣", "twin\\u{200B}"});
@@ -185,8 +196,11 @@ class KeysPageIT {
 
     @Test
     void anEditKeepsTypeAndExpiryAndTheListKeepsItsPlace() {
-        open("prefix=user/3");
+        open("find=user/3*");
+        page.setViewportSize(1400, 600);
         page.locator("#next").click();
+        rows().getByText("user/316/name").click();
+        seen(page.locator("#key-list [aria-current]")).isInViewport();
         rows().getByText("user/310/profile").click();
         String formatted =
                 "{\n  \"id\": 3110000000000000000001,\n  \"rate\": 1.10,\n  \"plan\": \"free\"\n}";
@@ -196,7 +210,9 @@ class KeysPageIT {
         editor().fill(formatted.replace("free", "tëam"));
         save("Saved.");
 
-        change("user/310/profile", formatted.replace("free", "tëam"));
+        change(
+                "user/310/profile",
+                "{\"id\":3110000000000000000001,\"rate\":1.10,\"plan\":\"tëam\"}");
         seen(rows().first()).hasText("user/308/name");
         seen(copyOn("n1").locator(".copy")).hasText("this value");
         seen(copyOn("n3").locator(".copy")).hasText("this value");
@@ -297,7 +313,8 @@ class KeysPageIT {
     void aNewKeyTakesTextOrAFileAndOverwritesNothingUnasked() throws IOException {
         open("prefix=new/");
         page.locator("#new-key").click();
-        page.locator("#key-name").fill("new/text ");
+        seen(page.locator("#key-name")).isFocused();
+        page.keyboard().type("text ");
         editor().fill("a\nb");
         page.locator("#key-expiry").selectOption("other");
         page.locator("#key-seconds").fill("7200");
@@ -321,9 +338,17 @@ class KeysPageIT {
         page.locator("#key-file")
                 .setInputFiles(
                         new FilePayload("a.pdf", "application/pdf", new byte[file.length + 1]));
-        save("n1 says:");
-        page.getByLabel("Choose the file again")
-                .setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        save("The value is too large.");
+        page.locator("#key-file").setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        page.locator("#key-name").fill("twin");
+        save("This key already has a value.");
+        seen(page.locator(".kept")).containsText("a.pdf, 1.0 MiB");
+        open("new");
+        page.locator("#key-name").fill("new/file");
+        page.locator("#key-file").setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
+        page.locator("#key-expiry").selectOption("other");
+        save("The time until expiry must be");
+        page.locator("#key-expiry").selectOption("never");
         save("Saved.");
         expected.put(
                 "new%2Ffile", new Value(new String(file, ISO_8859_1), "application/pdf", null));
@@ -340,10 +365,59 @@ class KeysPageIT {
         assertThat(dialogs).isEmpty();
 
         editor().fill("not saved");
+        assertThat(download(page.getByText("Download")).suggestedFilename()).isEqualTo("profile");
         rows().getByText("user/401/name").click();
 
         seen(editor()).hasValue("name 401");
         assertThat(dialogs).containsExactly("beforeunload");
+    }
+
+    @Test
+    void aFormThatIsSentTwiceIsNoConflict() {
+        openKey("user/402/name");
+        editor().fill("once");
+        page.evaluate(
+                "fetch(editor.action, {method: 'POST', body: new FormData(editor), redirect:"
+                        + " 'manual'})");
+        assertThat(cluster.get("n1", "user/402/name")).isEqualTo("once");
+        save("Saved.");
+        change("user/402/name", "once");
+    }
+
+    @Test
+    void aFileBringsItsOwnTypeAndAnyName() {
+        for (boolean script : List.of(true, false)) {
+            String key = "user/403/" + (script ? "avatar" : "name");
+            page =
+                    chromium.open(
+                            cluster.dashboardUrl() + "/keys?key=" + key,
+                            new Browser.NewContextOptions().setJavaScriptEnabled(script));
+            page.locator("#key-file")
+                    .setInputFiles(new FilePayload("a\\", "text/x-conf", "é".getBytes(UTF_8)));
+            save("Saved.");
+            expect(key, "é", "text/x-conf");
+        }
+    }
+
+    @Test
+    void timesAreInTheZoneOfTheBrowserAndTextsAreNotTranslated() {
+        page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/keys?key=user/404/profile",
+                        new Browser.NewContextOptions().setTimezoneId("Asia/Tokyo"));
+        Instant expiry =
+                Instant.ofEpochMilli(Long.parseLong(stored("user%2F404%2Fprofile").expires));
+
+        seen(page.locator(".facts"))
+                .containsText(
+                        "expires "
+                                + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
+                                        .format(expiry.atZone(ZoneId.of("Asia/Tokyo"))));
+        seen(page.locator("main")).not().containsText("UTC");
+        assertThat(
+                        page.locator("#key-value, #key h2 b, #key-list tbody a, .copy")
+                                .evaluateAll("all => all.some(one => one.translate)"))
+                .isEqualTo(false);
     }
 
     @Test
@@ -456,7 +530,7 @@ class KeysPageIT {
         seen(message()).containsText("may be old or incomplete");
         seen(rows()).hasCount(5);
         editor().fill("my text");
-        save("n1 says:");
+        save("The cluster cannot do this now. n1 says:");
         seen(editor()).hasValue("my text");
         assertThat(cluster.log("agent")).doesNotContain("Exception");
     }
@@ -506,7 +580,7 @@ class KeysPageIT {
     }
 
     private Locator rows() {
-        return page.locator("#key-list tbody th");
+        return page.locator("#key-list tbody a");
     }
 
     private Locator editor() {

@@ -10,6 +10,7 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.KeysWrittenOnce;
 import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.ReleasedJar;
 
@@ -34,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Nodes of each released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
@@ -134,6 +136,51 @@ class UpgradeIT {
     @Tag("ci")
     void nodesOfTheEighthReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.EIGHTH.get());
+    }
+
+    @Test
+    void thePageKeysListsTheKeysOfOlderNodesAndHasFoldersOnceEnoughAreUpgraded()
+            throws IOException {
+        String address = "127.0.0.1:" + RealFolder.freePorts(1).getFirst();
+        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.EIGHTH.get()).start()) {
+            write(cluster, "n1", "user/a?w=3", "1");
+            write(cluster, "n1", "user/b?w=3", "2");
+            RealProcess console =
+                    RealProcess.startFast(
+                            ClusterPlan.JVM_FLAGS,
+                            List.of(
+                                    "console",
+                                    "--config=" + cluster.folder().resolve("nodes.json"),
+                                    "--listen=" + address),
+                            Map.of(),
+                            cluster.folder().resolve("console.log"));
+            try {
+                awaitOnPage(
+                        cluster, "http://" + address + "/keys", "has no folders", "key=user%2Fb");
+                awaitOnPage(
+                        cluster,
+                        "http://" + address + "/keys?prefix=user/&deleteFolder",
+                        "Delete 2 keys");
+                cluster.upgrade("n1");
+                cluster.upgrade("n2");
+                awaitOnPage(cluster, "http://" + address + "/keys", "data-folder", ">2 keys, 2 B<");
+            } finally {
+                console.terminate();
+            }
+        }
+    }
+
+    private static void awaitOnPage(RealCluster cluster, String url, String... texts) {
+        cluster.await(
+                url + " has " + List.of(texts),
+                () -> {
+                    try {
+                        return Stream.of(texts)
+                                .allMatch(cluster.send("GET", url, null).body()::contains);
+                    } catch (UncheckedIOException notYet) {
+                        return false;
+                    }
+                });
     }
 
     @Test

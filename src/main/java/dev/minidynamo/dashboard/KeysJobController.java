@@ -1,0 +1,176 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.client.KeyDeletion;
+import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.dashboard.ControlFormController.Notice;
+import dev.minidynamo.dashboard.keys.FolderDeletion;
+import dev.minidynamo.dashboard.keys.ImportForm;
+import dev.minidynamo.dashboard.keys.KeyJob;
+import dev.minidynamo.dashboard.keys.KeyJobs;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.PageImport;
+import dev.minidynamo.dashboard.keys.Uploads;
+import dev.minidynamo.dashboard.keys.Uploads.Upload;
+
+import jakarta.servlet.http.Part;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+import org.springframework.web.servlet.ModelAndView;
+
+import java.io.IOException;
+
+/**
+ * Serves the long work of the page Keys: an import, the deletion of a folder, and their progress.
+ */
+@Controller
+class KeysJobController {
+
+    /** The answer to a part of a file that the page's script has sent. */
+    record Uploaded(String upload) {}
+
+    private final Uploads uploads;
+    private final PageImport imports;
+    private final FolderDeletion folders;
+    private final KeyJobs jobs;
+    private final KeysPageFrame frame;
+
+    KeysJobController(
+            Uploads uploads,
+            PageImport imports,
+            FolderDeletion folders,
+            KeyJobs jobs,
+            KeysPageFrame frame) {
+        this.uploads = uploads;
+        this.imports = imports;
+        this.folders = folders;
+        this.jobs = jobs;
+        this.frame = frame;
+    }
+
+    /** Asks for a file, or shows its first keys. */
+    @GetMapping(path = "/keys", params = "import")
+    ModelAndView showImport(ImportForm form) {
+        ModelAndView page =
+                frame.view("keys-import")
+                        .addObject("list", frame.address().closed())
+                        .addObject("prefix", form.prefix())
+                        .addObject("maxBytes", Uploads.MAX_FILE_BYTES);
+        try {
+            if (!form.upload().isEmpty()) {
+                Upload upload = uploads.get(form.upload());
+                page.addObject("upload", upload)
+                        .addObject("preview", imports.preview(upload, form));
+            }
+        } catch (KeysException e) {
+            page.addObject("notice", new Notice(false, e.sentence()));
+        }
+        return page;
+    }
+
+    /**
+     * Takes a whole file, or starts the import. It starts only with the choices whose first keys
+     * the user has seen, which {@code shown} names.
+     */
+    @PostMapping(path = "/keys", params = "import")
+    ModelAndView submitImport(
+            ImportForm form,
+            @RequestParam(required = false) @Nullable Part file,
+            @RequestParam(defaultValue = "") String shown,
+            @RequestParam(required = false) @Nullable String start)
+            throws IOException {
+        try {
+            Body content = KeysPageFrame.chosen(file);
+            if (file != null && content != null) {
+                String id = uploads.add(file.getSubmittedFileName(), content).id();
+                return KeysPageFrame.redirect(ImportForm.of(id, form.prefix()).address());
+            }
+            if (start == null) {
+                return KeysPageFrame.redirect(form.address());
+            }
+            if (!shown.equals(form.address())) {
+                return frame.done(
+                        form.address(),
+                        false,
+                        "Your choices have changed. Check the first keys, and press Import again.");
+            }
+            return KeysPageFrame.redirect(imports.start(start, form).address());
+        } catch (KeysException e) {
+            return frame.done(form.address(), false, e.sentence());
+        }
+    }
+
+    /** Takes the first part of a file, or the next part of {@code upload}. */
+    @PostMapping("/keys/upload")
+    @ResponseBody
+    Uploaded upload(
+            @RequestParam Part file,
+            @RequestParam(defaultValue = "") String upload,
+            @RequestParam(defaultValue = "0") long offset)
+            throws IOException {
+        Body part = KeysPageFrame.chosen(file);
+        if (part == null) {
+            throw new KeysException("The file is missing.");
+        }
+        Upload kept =
+                upload.isEmpty()
+                        ? uploads.add(file.getSubmittedFileName(), part)
+                        : uploads.append(upload, offset, part.bytes());
+        return new Uploaded(kept.id());
+    }
+
+    /**
+     * Deletes the {@code count} keys that the question has named, the last written at {@code
+     * newest}.
+     */
+    @PostMapping(path = "/keys", params = "deleteFolder")
+    ModelAndView deleteFolder(
+            @RequestParam String start, @RequestParam long count, @RequestParam long newest) {
+        KeysAddress address = frame.address();
+        if (address.view() != KeysAddress.View.DELETE_FOLDER) {
+            throw new KeysException("The prefix of the folder is missing.");
+        }
+        try {
+            return KeysPageFrame.redirect(
+                    folders.start(start, address, new KeyDeletion.Count(count, newest)).address());
+        } catch (KeysException e) {
+            return frame.done(address.toString(), false, e.sentence());
+        }
+    }
+
+    @GetMapping(path = "/keys", params = "job")
+    ModelAndView showJob(@RequestParam("job") String id) {
+        KeyJob job = jobs.find(id);
+        if (job == null) {
+            return frame.done(
+                    KeysAddress.ALL_KEYS.toString(),
+                    false,
+                    "The dashboard no longer knows this import or deletion. If it was restarted,"
+                            + " the work has ended where it was.");
+        }
+        return frame.view("keys-job").addObject("job", job).addObject("result", job.result());
+    }
+
+    @PostMapping(path = "/keys", params = "job")
+    ModelAndView stopJob(@RequestParam("job") String id) {
+        KeyJob job = jobs.find(id);
+        if (job == null) {
+            return showJob(id);
+        }
+        job.stop();
+        return KeysPageFrame.redirect(job.address());
+    }
+
+    @ExceptionHandler({KeysException.class, IllegalArgumentException.class})
+    ProblemDetail refuse(RuntimeException invalid) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, invalid.getMessage());
+    }
+}

@@ -1,0 +1,96 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.dashboard.ControlFormController.Notice;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeRoom;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.store.model.Cell;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.Part;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.support.RequestContextUtils;
+import org.springframework.web.servlet.view.RedirectView;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.UUID;
+
+/** What all views of the page Keys have in common. */
+@Component
+class KeysPageFrame {
+
+    private final ClusterPoller poller;
+    private final EventStreamHub hub;
+    private final Settings settings;
+
+    /** Spring's proxy for the current request. */
+    private final HttpServletRequest request;
+
+    KeysPageFrame(
+            ClusterPoller poller,
+            EventStreamHub hub,
+            Settings settings,
+            HttpServletRequest request) {
+        this.poller = poller;
+        this.hub = hub;
+        this.settings = settings;
+        this.request = request;
+    }
+
+    ModelAndView view(String template) {
+        ClusterSnapshot snapshot = poller.snapshot();
+        return new ModelAndView(template)
+                .addObject("readOnly", settings.readOnly())
+                .addObject("values", hub.values())
+                .addObject("config", snapshot.config())
+                .addObject("nodes", snapshot.nodes())
+                .addObject("rooms", snapshot.nodes().stream().map(NodeRoom::of).toList())
+                .addObject("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
+                .addObject("words", new DisplayFormat())
+                .addObject("now", System.currentTimeMillis())
+                .addObject("newJobId", UUID.randomUUID().toString());
+    }
+
+    /** Returns the address of the current request; see {@link KeysAddress#parse}. */
+    KeysAddress address() {
+        return KeysAddress.parse(request.getQueryString());
+    }
+
+    /** Redirects to a page, which shows the text once. */
+    ModelAndView done(String target, boolean good, String text) {
+        RequestContextUtils.getOutputFlashMap(request).put("notice", new Notice(good, text));
+        return redirect(target);
+    }
+
+    static ModelAndView redirect(String target) {
+        RedirectView view = new RedirectView(target);
+        view.setExposeModelAttributes(false);
+        view.setStatusCode(HttpStatus.SEE_OTHER); // this also keeps the address relative
+        return new ModelAndView(view);
+    }
+
+    /** Returns the bytes of a chosen file, or null if the form has none. */
+    static @Nullable Body chosen(@Nullable Part file) throws IOException {
+        if (file == null || !StringUtils.hasLength(file.getSubmittedFileName())) {
+            return null;
+        }
+        try (InputStream in = file.getInputStream()) {
+            return new Body(
+                    Objects.requireNonNullElse(file.getContentType(), Cell.DEFAULT_CONTENT_TYPE),
+                    in.readAllBytes());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.client.KeyDeletion;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.store.storage.KeyFolderPage;
+
+import org.springframework.stereotype.Service;
+import org.springframework.util.StringUtils;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+
+/** Deletes the keys of a prefix for the page, by the same code as the command. */
+@Service
+public class FolderDeletion {
+
+    private final KeysService keys;
+    private final KeyJobs jobs;
+
+    FolderDeletion(KeysService keys, KeyJobs jobs) {
+        this.keys = keys;
+        this.jobs = jobs;
+    }
+
+    /**
+     * Returns the keys about which the user is asked: those that the list has counted. Throws a
+     * {@link KeysException} if they cannot be counted.
+     */
+    public KeyCount count(EncodedKey prefix, KeyListing listing) {
+        if (listing.total() != null) {
+            return listing.total();
+        }
+        try {
+            KeyDeletion.Count count =
+                    new KeyDeletion(keys.patientClient(), KeyQuery.NONE)
+                            .count(prefix.bytes(), _ -> {});
+            return new KeyCount(
+                    new KeyFolderPage.Tally(count.keys(), 0, 0, count.newestMillis()),
+                    true,
+                    Map.of());
+        } catch (ClientException failure) {
+            throw KeysService.failure(failure);
+        }
+    }
+
+    /** Starts to delete the keys that were counted; throws a {@link KeysException} if it cannot. */
+    public KeyJob start(String id, KeysAddress address, KeyDeletion.Count counted) {
+        EncodedKey prefix = address.prefix();
+        EncodedKey parent =
+                KeysAddress.ofBytes(
+                        KeyPart.parentOf(new String(prefix.bytes(), StandardCharsets.ISO_8859_1)));
+        return jobs.start(
+                id,
+                "Delete " + prefix.visible(),
+                address.list(parent),
+                job -> () -> run(job, prefix, counted));
+    }
+
+    private KeyJob.Result run(KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
+        try {
+            KeyDeletion.Result result =
+                    new KeyDeletion(keys.patientClient(), KeyQuery.NONE)
+                            .delete(
+                                    prefix.bytes(),
+                                    counted.selection(),
+                                    deleted -> {
+                                        job.report(
+                                                DisplayFormat.count(deleted, "key")
+                                                        + " deleted so far.",
+                                                deleted,
+                                                counted.keys());
+                                        if (job.stopping() && deleted < counted.keys()) {
+                                            throw new CancellationException();
+                                        }
+                                    });
+            String kept =
+                    result.kept() == 0
+                            ? ""
+                            : " Kept "
+                                    + DisplayFormat.count(result.kept(), "key")
+                                    + " that had a newer write than those counted.";
+            return new KeyJob.Result(
+                    true, "Deleted " + DisplayFormat.count(result.deleted(), "key") + "." + kept);
+        } catch (CancellationException stopped) {
+            return new KeyJob.Result(false, "The deletion was stopped. " + job.progress());
+        } catch (ClientException failure) {
+            return new KeyJob.Result(false, StringUtils.capitalize(failure.sentence()));
+        }
+    }
+}

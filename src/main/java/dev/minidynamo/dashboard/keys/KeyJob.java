@@ -1,0 +1,74 @@
+package dev.minidynamo.dashboard.keys;
+
+import org.jspecify.annotations.Nullable;
+
+/** An import or a deletion that the page Keys has started. Its own thread updates it. */
+public final class KeyJob {
+
+    /** How a job has ended. */
+    public record Result(boolean good, String text) {}
+
+    private final String id;
+    private final String title;
+    private final KeysAddress list;
+
+    private volatile String progress = "Starting.";
+    private volatile int percent;
+    private volatile boolean stopping;
+    private volatile @Nullable Result result;
+
+    /**
+     * Creates a job that has not run yet.
+     *
+     * @param list the address at which the job's effect can be seen
+     */
+    KeyJob(String id, String title, KeysAddress list) {
+        this.id = id;
+        this.title = title;
+        this.list = list;
+    }
+
+    /** Returns the address of the job's page, relative to the dashboard. */
+    public String address() {
+        return "keys?job=" + id;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    public KeysAddress list() {
+        return list;
+    }
+
+    public String progress() {
+        return progress;
+    }
+
+    public int percent() {
+        return percent;
+    }
+
+    /** Returns null while the job runs. */
+    public @Nullable Result result() {
+        return result;
+    }
+
+    public boolean stopping() {
+        return stopping;
+    }
+
+    /** Asks the job to end after the requests that are under way. */
+    public void stop() {
+        stopping = true;
+    }
+
+    void report(String text, long done, long all) {
+        progress = text;
+        percent = Math.clamp(100 * done / Math.max(1, all), 0, 100);
+    }
+
+    void end(Result outcome) {
+        result = outcome;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.client.ValueTextDecoder;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * The way from a value's bytes to the text of the editor, and back. A value gets a mapping only if
+ * going there and back gives the same bytes. So an edit changes no bytes but its own.
+ */
+public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
+
+    /** The byte order mark, which the editor does not show. */
+    public enum Mark {
+        NONE,
+        PRESENT,
+        /** The charset is UTF-16, and the mark says that the low byte comes first. */
+        LOW_BYTE_FIRST
+    }
+
+    /** A browser makes all line ends the same. */
+    public enum LineEnds {
+        LF,
+        CRLF,
+        CR,
+        /** Each carriage return is shown as a symbol. */
+        MIXED
+    }
+
+    public enum Json {
+        AS_IT_IS,
+        /** One line without blanks, which is shown indented. */
+        COMPACT,
+        /** The same, but with a blank after each comma and colon. */
+        SPACED
+    }
+
+    /** A value as the editor shows it. */
+    public record Shown(String text, TextMapping mapping) {}
+
+    static final TextMapping PLAIN = new TextMapping(Mark.NONE, LineEnds.LF, Json.AS_IT_IS);
+
+    private static final String MARK = "\uFEFF";
+    private static final String RETURN_SYMBOL = "␍";
+
+    /**
+     * Returns the text of a value, or null if it is not text, or no mapping gives its bytes back.
+     */
+    static @Nullable Shown show(byte[] bytes, String type) {
+        String decoded = ValueTextDecoder.decode(bytes, type);
+        if (decoded == null) {
+            return null;
+        }
+        Charset charset = ValueTextDecoder.charsetOf(type);
+        Mark mark = markOf(bytes, decoded, charset);
+        LineEnds lineEnds = lineEndsOf(decoded);
+        String text =
+                withLineFeeds(
+                        decoded.substring(decoded.startsWith(MARK) ? 1 : 0)
+                                .replace("\r", lineEnds == LineEnds.MIXED ? RETURN_SYMBOL : "\r"));
+        List<Shown> ways = new ArrayList<>();
+        String indented =
+                JsonText.isJsonType(type) && JsonText.isDocument(text)
+                        ? JsonText.indented(text)
+                        : text;
+        if (!indented.equals(text)) {
+            ways.add(new Shown(indented, new TextMapping(mark, lineEnds, Json.COMPACT)));
+            ways.add(new Shown(indented, new TextMapping(mark, lineEnds, Json.SPACED)));
+        }
+        ways.add(new Shown(text, new TextMapping(mark, lineEnds, Json.AS_IT_IS)));
+        return ways.stream()
+                .filter(way -> Arrays.equals(way.mapping.bytesOf(way.text, charset), bytes))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Mark markOf(byte[] bytes, String decoded, Charset charset) {
+        if (!charset.equals(StandardCharsets.UTF_16) || bytes.length < 2) {
+            return decoded.startsWith(MARK) ? Mark.PRESENT : Mark.NONE;
+        }
+        return switch (HexFormat.of().formatHex(bytes, 0, 2)) { // its decoder drops the mark
+            case "feff" -> Mark.PRESENT;
+            case "fffe" -> Mark.LOW_BYTE_FIRST;
+            default -> Mark.NONE;
+        };
+    }
+
+    private static LineEnds lineEndsOf(String text) {
+        if (!text.contains("\r")) {
+            return LineEnds.LF;
+        }
+        if (!text.contains("\n")) {
+            return LineEnds.CR;
+        }
+        String others = text.replace("\r\n", "");
+        return others.contains("\r") || others.contains("\n") ? LineEnds.MIXED : LineEnds.CRLF;
+    }
+
+    static String withLineFeeds(String text) {
+        return text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /**
+     * Returns the bytes of a text as a browser sends it, or null if the charset cannot store it.
+     * Text that is not valid JSON keeps its indentation.
+     */
+    byte @Nullable [] bytesOf(String typed, Charset charset) {
+        String text = withLineFeeds(typed);
+        if (json != Json.AS_IT_IS && JsonText.problem(text) == null) {
+            text = JsonText.onOneLine(text, json == Json.SPACED ? " " : "");
+        }
+        text =
+                switch (lineEnds) {
+                    case LF -> text;
+                    case CRLF -> text.replace("\n", "\r\n");
+                    case CR -> text.replace('\n', '\r');
+                    case MIXED -> text.replace(RETURN_SYMBOL, "\r");
+                };
+        Charset exact = charset;
+        if (charset.equals(StandardCharsets.UTF_16)) { // its encoder always adds a mark
+            exact =
+                    mark == Mark.LOW_BYTE_FIRST
+                            ? StandardCharsets.UTF_16LE
+                            : StandardCharsets.UTF_16BE;
+        }
+        if (!exact.canEncode() || !exact.newEncoder().canEncode(text)) {
+            return null;
+        }
+        boolean marked = mark != Mark.NONE && exact.newEncoder().canEncode(MARK);
+        return ((marked ? MARK : "") + text).getBytes(exact);
+    }
+
+    /** Says how the text differs from the bytes; empty if there is nothing to see. */
+    public String note() {
+        if (lineEnds == LineEnds.MIXED) {
+            return "The lines of this value end in different ways. "
+                    + RETURN_SYMBOL
+                    + " stands for a carriage return.";
+        }
+        return json == Json.AS_IT_IS
+                ? ""
+                : "This JSON is shown indented, and saved on one line, as it was stored.";
+    }
+
+    /** Returns the mapping as a field of a form. */
+    String field() {
+        return mark + " " + lineEnds + " " + json;
+    }
+
+    /**
+     * Returns the mapping of a {@link #field}, or that of a new value if the field is not valid.
+     */
+    static TextMapping ofField(String field) {
+        String[] names = Arrays.copyOf(field.split(" ", 3), 3);
+        try {
+            return new TextMapping(
+                    Mark.valueOf(names[0]),
+                    LineEnds.valueOf(String.valueOf(names[1])),
+                    Json.valueOf(String.valueOf(names[2])));
+        } catch (IllegalArgumentException e) {
+            return PLAIN;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * A write of a key that is newer than what a read has returned. A node has it as a copy or as a
+ * hint, for example on the other side of a split. The next write would replace it.
+ */
+public record UnreadWrite(String version, String sentence) {
+
+    /** Returns the newest such write, or null if the read has seen all that matters. */
+    static @Nullable UnreadWrite of(KeyCopyComparison copies, StoredKey read) {
+        CellPreview newest =
+                copies.holdings().stream()
+                        .flatMap(Holding::cells)
+                        .max((one, other) ->
+                                LastWriteWinsRule.compare(one.version(), other.version()))
+                        .orElse(null);
+        StoredValue shown = read.valueOrNewest("");
+        if (newest == null) {
+            return null;
+        }
+        String version = newest.version().toString();
+        boolean unread =
+                shown == null
+                        ? !newest.alive().isEmpty()
+                        : !version.equals(shown.version())
+                                && newest.version().wallMillis() >= shown.writtenMillis();
+        if (!unread) {
+            return null;
+        }
+        List<String> nodes =
+                copies.holdings().stream()
+                        .filter(node ->
+                                node.cells()
+                                        .anyMatch(cell -> cell.version().equals(newest.version())))
+                        .map(node -> node.node().value())
+                        .toList();
+        ValueLabel label = ValueLabel.newest(newest);
+        String what = label.literal() ? "“" + label.text() + "”" : label.text();
+        return new UnreadWrite(
+                version,
+                "%s %s a newer write of this key, which %s has not read: %s."
+                        .formatted(
+                                DisplayFormat.list(nodes),
+                                nodes.size() == 1 ? "has" : "have",
+                                read.node(),
+                                what));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.minidynamo.dashboard.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.minidynamo.dashboard.keys.KeyCount.Share;
+import dev.minidynamo.store.storage.KeyFolderPage;
+import dev.minidynamo.store.storage.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.KeyFolderQuery;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** How the counts of the nodes become one list. */
+class KeyListingTest {
+
+    private static final KeyFolderQuery QUERY = new KeyFolderQuery("", "", "", 3);
+    private static final String FIRST = "n1 n2 n3";
+    private static final String SECOND = "n2 n3 n4";
+
+    private static Tally keys(long count) {
+        return new Tally(count, 10 * count, count, 1);
+    }
+
+    private static KeyFolderPage folder(Map<String, Tally> byOwners) {
+        return new KeyFolderPage(
+                List.of(new KeyFolderPage.Row("f/", "f/1", 0, byOwners)), byOwners);
+    }
+
+    private static KeyFolderPage page(long writtenMillis, String... keys) {
+        Map<String, Tally> one = Map.of(FIRST, new Tally(1, 5, 1, writtenMillis));
+        return new KeyFolderPage(
+                Stream.of(keys)
+                        .map(key ->
+                                new KeyFolderPage.Row(key.replaceFirst("/.*", "/"), key, 0, one))
+                        .toList(),
+                Map.of());
+    }
+
+    @Test
+    void eachKeyIsCountedOnceAlthoughNoNodeHasAllAndOneIsDead() {
+        Map<String, KeyFolderPage> pages =
+                Map.of(
+                        "n1",
+                        folder(Map.of(FIRST, keys(7))),
+                        "n3",
+                        folder(Map.of(FIRST, keys(7), SECOND, keys(4))),
+                        "n4",
+                        folder(Map.of(SECOND, keys(4))));
+
+        KeyCount count = KeyListing.of(QUERY, pages, true, "").rows().getFirst().count();
+
+        assertThat(count.tally().keys()).isEqualTo(11);
+        assertThat(count.tally().bytes()).isEqualTo(110);
+        assertThat(count.about()).isEmpty();
+        assertThat(count.shares())
+                .isEqualTo(
+                        Map.of(
+                                "n1",
+                                new Share(7, 7, false),
+                                "n3",
+                                new Share(11, 11, false),
+                                "n4",
+                                new Share(4, 4, false)));
+        assertThat(KeyListing.of(QUERY, pages, false, "").total().about()).isEqualTo("about ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "9, 9", "7, 8"})
+    void aNodeWithOtherKeysMakesTheCountUncertainButDoesNotChangeIt(long keys, long hash) {
+        KeyFolderPage whole = folder(Map.of(FIRST, keys(7)));
+        KeyFolderPage other = folder(Map.of(FIRST, new Tally(keys, 10 * keys, hash, 1)));
+
+        KeyCount count =
+                KeyListing.of(QUERY, Map.of("n1", whole, "n2", other, "n3", whole), true, "")
+                        .total();
+
+        assertThat(count.tally().keys()).isEqualTo(7);
+        assertThat(count.certain()).isFalse();
+        assertThat(count.shares().get("n2")).isEqualTo(new Share(keys, 7, false));
+    }
+
+    @Test
+    void aPageHasTheFirstRowsOfAllNodesAndAFolderOfOneKeyIsThatKey() {
+        KeyListing listing =
+                KeyListing.of(
+                        QUERY,
+                        Map.of(
+                                "n1",
+                                page(1, "z/only", "b", "c"),
+                                "n2",
+                                page(2, "z/only", "a", "b"),
+                                "n4",
+                                page(0)),
+                        true,
+                        "");
+
+        assertThat(listing.rows()).extracting(KeyListing.Row::name).containsExactly("z/only", "a");
+        assertThat(listing.rows()).noneMatch(KeyListing.Row::folder);
+        assertThat(KeyListing.nameOf(listing.next())).isEqualTo("a");
+        assertThat(listing.rows().getFirst().count().shares())
+                .isEqualTo(
+                        Map.of(
+                                "n1",
+                                new Share(1, 1, true),
+                                "n2",
+                                new Share(1, 1, false),
+                                "n4",
+                                new Share(0, 0, false)));
+        assertThat(listing.rows().getLast().count().shares().get("n1"))
+                .isEqualTo(new Share(0, 1, false));
+        assertThatThrownBy(() -> KeyListing.nameOf("?")).hasMessageContaining("not valid");
+    }
+}

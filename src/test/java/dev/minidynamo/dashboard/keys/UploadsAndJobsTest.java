@@ -1,0 +1,77 @@
+package dev.minidynamo.dashboard.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.minidynamo.client.NodeClient.Body;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** The limits of what the page Keys keeps and runs. */
+class UploadsAndJobsTest {
+
+    private final Uploads uploads = new Uploads(10);
+    private final KeyJobs jobs = new KeyJobs();
+
+    private String add(String text) {
+        return uploads.add("a.csv", Body.of("text/csv", text)).id();
+    }
+
+    @Test
+    void aFileIsPutTogetherFromItsPartsUpToItsLimit() throws IOException {
+        String id = add("01234");
+        uploads.append(id, 5, "56789".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(uploads.get(id).body().bytes()).asString().isEqualTo("0123456789");
+        assertThatThrownBy(() -> uploads.append(id, 10, new byte[1]))
+                .hasMessageContaining("larger than 10 B");
+        assertThatThrownBy(() -> uploads.get(id)).hasMessageContaining("Choose it again");
+        assertThatThrownBy(() -> uploads.append(add("0"), 2, new byte[1]))
+                .hasMessageContaining("missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0123456789, 2", "0, 16"})
+    void theFileThatHasWaitedLongestMakesRoom(String text, int fitting) {
+        List<String> ids = Stream.generate(() -> add(text)).limit(fitting + 1).toList();
+
+        assertThatThrownBy(() -> uploads.get(ids.getFirst())).isInstanceOf(KeysException.class);
+        assertThat(ids.subList(1, ids.size()))
+                .allMatch(id -> uploads.get(id).size() == text.length());
+    }
+
+    private KeyJob start(String id, CompletableFuture<KeyJob.Result> end) {
+        return jobs.start(id, id, KeysAddress.ALL_KEYS, _ -> end::join);
+    }
+
+    @Test
+    void twoJobsRunAtATimeAndAFormThatIsSentTwiceStartsOne() {
+        CompletableFuture<KeyJob.Result> end = new CompletableFuture<>();
+        KeyJob first = start("a", end);
+
+        assertThat(start("a", end)).isSameAs(first);
+        start("b", end);
+        assertThatThrownBy(() -> start("c", end)).hasMessageContaining("2 imports or deletions");
+
+        end.complete(new KeyJob.Result(true, "Done."));
+        for (int i = 0; i < KeyJobs.MAX_KEPT; i++) {
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> jobs.running().isEmpty());
+            start("later" + i, end);
+        }
+        assertThat(first.result().text()).isEqualTo("Done.");
+        assertThat(jobs.find("a")).isNull();
+        assertThat(jobs.find("later0")).isNotNull();
+    }
+}

@@ -1,0 +1,243 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Folders, imports and deletions on the page Keys, and its questions while the network is split.
+ */
+class KeyFoldersIT {
+
+    /** The table is larger than one part of an upload. */
+    private static final int ROWS = 3_000;
+
+    private static RealCluster cluster;
+    private static Chromium chromium;
+    private Page page;
+
+    @BeforeAll
+    static void start() {
+        cluster = RealCluster.of(3).startWithDashboard();
+        chromium = new Chromium();
+    }
+
+    @AfterAll
+    static void end() {
+        chromium.close();
+        cluster.close();
+    }
+
+    @AfterEach
+    void noScriptFailed() {
+        chromium.closePages();
+        assertThat(chromium.scriptErrors()).isEmpty();
+        assertThat(cluster.log("agent")).doesNotContain("Exception");
+    }
+
+    @Test
+    void aTableIsImportedWhileN2IsDeadWhichThenCatchesUpAndItsFolderIsDeleted() {
+        cluster.put("n1", "towns/0001", "old");
+        cluster.put("n1", "township", "stays");
+        cluster.kill("n2");
+        cluster.awaitDown("n1", "n2");
+        String table =
+                "Towns of Europe\r\nname;Code;note\r\n"
+                        + IntStream.range(0, ROWS)
+                                .mapToObj(i -> "Köln;%04d;%s\r\n".formatted(i, "x".repeat(400)))
+                                .collect(Collectors.joining());
+        page = chromium.open(cluster.dashboardUrl() + "/keys");
+
+        page.locator("#import").click();
+        seen(page.locator("#choose")).containsText("up to 256.0 MiB");
+        assertThat(violations(page)).isEmpty();
+        page.locator("#import-file")
+                .setInputFiles(
+                        new FilePayload(
+                                "towns.csv",
+                                "text/csv",
+                                table.getBytes(StandardCharsets.ISO_8859_1)));
+        seen(page.locator("#preview .message")).containsText("line 3 has bytes that are not UTF-8");
+        seen(page.locator("#start-import")).isDisabled();
+        page.locator("#import-charset").fill("windows-1252");
+        seen(page.locator("#preview tbody tr").first())
+                .containsText("towns/0000 {\"name\":\"Köln\",\"Code\":\"0000\"");
+        seen(page.locator("#preview tbody tr").nth(1)).containsText("replaces a value");
+        assertThat(violations(page)).isEmpty();
+        assertThat(listed("towns/")).hasSize(1);
+
+        page.locator("#start-import").click();
+        seen(page.locator("#job .message")).hasText("Stored 3,000 keys.");
+        assertThat(violations(page)).isEmpty();
+        List<KeyPage.Entry> stored = listed("towns/");
+        assertThat(stored).hasSize(ROWS);
+        assertThat(cluster.get("n3", "towns/0001")).startsWith("{\"name\":\"Köln\"");
+
+        page.locator("#show-keys").click();
+        page.getByText("All keys").click();
+        String bytes =
+                DisplayFormat.bytes(stored.stream().mapToLong(KeyPage.Entry::valueBytes).sum());
+        countUntil("towns/ 3,000 " + bytes + " .* 3,000 –\\s*not known 3,000");
+        assertThat(violations(page)).isEmpty();
+        seen(page.locator("#memory [data-node=n1]"))
+                .hasText(Pattern.compile("[\\d.]+.KiB of.[\\d.]+.[MG]iB"));
+        seen(page.locator("#free-disk [data-node=n1]"))
+                .containsText(
+                        DisplayFormat.bytes(cluster.folder().toFile().getTotalSpace())
+                                .replace(' ', '\u00a0'));
+
+        cluster.restart("n2");
+        countUntil("towns/ 3,000 " + bytes + " .* 3,000 3,000 3,000");
+        page.setViewportSize(360, 740);
+        assertThat(violations(page)).isEmpty();
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+
+        cluster.kill("n3");
+        cluster.awaitDown("n1", "n3");
+        folder().getByRole(AriaRole.LINK).click();
+        page.locator("#delete-folder").click();
+        seen(page.locator(".deletion")).containsText("Delete 3,000 keys in towns/?");
+        assertThat(violations(page)).isEmpty();
+        cluster.put("n1", "towns/later", "stays");
+        page.locator("#delete-folder-confirmed").click();
+        seen(page.locator("#job .message")).containsText("Deleted 3,000 keys. Kept 1 key");
+        assertThat(listed("town"))
+                .extracting(KeyPage.Entry::key)
+                .containsExactly("towns/later", "township");
+        cluster.restart("n3");
+        cluster.awaitAcquainted("n3");
+    }
+
+    @Test
+    void withoutScriptsAnExportIsImportedOnlyWithTheChoicesThatWereShown() throws IOException {
+        cluster.put("n1", "copy/a", "mine");
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(file)) {
+            gzip.write(
+                    "{\"key\":\"copy/a\",\"value\":\"1\"}\n{\"key\":\"copy/b\",\"value\":\"2\"}"
+                            .getBytes(StandardCharsets.UTF_8));
+        }
+        page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/keys?import",
+                        new Browser.NewContextOptions().setJavaScriptEnabled(false));
+
+        page.locator("#import-file")
+                .setInputFiles(
+                        new FilePayload("keys.jsonl.gz", "application/gzip", file.toByteArray()));
+        page.getByText("Show the first keys").click();
+        seen(page.locator("#file-kind")).hasText("an export");
+        page.locator("#import-existing").selectOption("keep");
+        page.locator("#start-import").click();
+        seen(page.locator(".message")).containsText("Your choices have changed.");
+        seen(page.locator("#preview tbody tr").first()).containsText("keeps its value");
+        page.locator("#start-import").click();
+
+        seen(page.locator("#job .message"))
+                .hasText("Stored 1 key. Skipped keys that already exist: 1.");
+        assertThat(cluster.get("n2", "copy/a")).isEqualTo("mine");
+        assertThat(cluster.get("n2", "copy/b")).isEqualTo("2");
+    }
+
+    @Test
+    void aWriteOnTheOtherSideOfASplitIsNotReplacedUnasked() {
+        Stream.of("saved", "deleted", "gone")
+                .forEach(key -> cluster.put("n1", "split/" + key + "?w=3", "soup"));
+        control("split");
+        try {
+            cluster.awaitDown("n2", "n1");
+            page = chromium.open(cluster.dashboardUrl() + "/keys?prefix=split/");
+            seen(page.locator(".lede")).containsText("n1");
+            Stream.of("saved", "deleted", "new")
+                    .forEach(key ->
+                            assertThat(cluster.put("n1", "split/" + key + "?w=1", "cake"))
+                                    .isEqualTo(204));
+            cluster.send("DELETE", cluster.url("n2") + "/kv/split/gone", null);
+            String question = "n1 has a newer write of this key, which n2 has not read: “cake”.";
+
+            page.reload();
+            seen(page.locator("#key-list tbody a"))
+                    .hasText(new String[] {"split/deleted", "split/new", "split/saved"});
+            page.getByText("split/saved").click();
+            page.locator("#key-value").fill("stew");
+            page.locator("#save").click();
+            seen(page.locator("#key .message")).containsText(question);
+            assertThat(cluster.get("n2", "split/saved")).isEqualTo("soup");
+            page.getByText("Overwrite").click();
+            seen(page.locator("#key .message")).hasText("Saved.");
+
+            page.locator("#new-key").click();
+            page.locator("#key-name").fill("split/new");
+            page.locator("#save").click();
+            seen(page.locator("#key .message")).containsText(question);
+
+            page.navigate(cluster.dashboardUrl() + "/keys?key=split/deleted&delete");
+            page.locator("#delete-confirmed").click();
+            seen(page.locator("#key .message")).containsText(question);
+            page.locator("#delete-confirmed").click();
+            seen(page.locator("#key .message")).hasText("Deleted split/deleted.");
+        } finally {
+            control("heal");
+            cluster.ids().forEach(cluster::awaitAcquainted);
+        }
+        assertThat(cluster.get("n1", "split/saved?r=3")).isEqualTo("stew");
+        assertThat(cluster.get("n1", "split/new?r=3")).isEqualTo("cake");
+        assertThat(cluster.get("n1", "split/deleted?r=3")).isNull();
+    }
+
+    private static void control(String action) {
+        String url = cluster.dashboardUrl();
+        assertThat(cluster.send("POST", url + "/control/" + action, "", "Origin", url).statusCode())
+                .isLessThan(400);
+    }
+
+    private Locator folder() {
+        return page.locator("#key-list [data-folder]")
+                .filter(new Locator.FilterOptions().setHasText("towns/"));
+    }
+
+    private void countUntil(String row) {
+        cluster.await(
+                "the row of the folder is " + row,
+                () -> {
+                    page.locator("#count-again").click();
+                    page.waitForLoadState();
+                    return folder().innerText().strip().replaceAll("\\s+", " ").matches(row);
+                });
+    }
+
+    private static List<KeyPage.Entry> listed(String prefix) {
+        return JsonMapping.MAPPER
+                .treeToValue(cluster.json("n1", "/kv?limit=10000&prefix=" + prefix), KeyPage.class)
+                .keys();
+    }
+}
