@@ -139,8 +139,7 @@ class UpgradeIT {
     }
 
     @Test
-    void thePageKeysListsTheKeysOfOlderNodesAndHasFoldersOnceEnoughAreUpgraded()
-            throws IOException {
+    void thePageKeysListsTheKeysOfOlderNodesAndHasFoldersOnceEnoughAreUpgraded() throws Exception {
         String address = "127.0.0.1:" + RealFolder.freePorts(1).getFirst();
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.EIGHTH.get()).start()) {
             write(cluster, "n1", "user/a?w=3", "1");
