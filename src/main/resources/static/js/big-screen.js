@@ -23,9 +23,9 @@ let outdated = false;
 startTheme();
 startForms();
 startConsole();
+on("acted", followLastRequest);
 for (const news of ["snapshot", "delta", "acted"]) on(news, refresh);
 document.addEventListener("keydown", press);
-document.addEventListener("submit", followLastRequest);
 addEventListener("resize", fitAll);
 document.fonts.ready.then(fitAll);
 follow(() => renew("parts/big-screen", "console-node", "console-mode", "actions"));
@@ -50,11 +50,11 @@ async function refresh() {
 }
 
 /**
- * Removes a key from the address once the console is used, so that the screen follows the console.
- * @param {SubmitEvent} event
+ * Removes a key from the address once the console has sent a request, so that the screen follows the console.
+ * @param {HTMLFormElement} form
  */
-function followLastRequest({ target }) {
-  if (target.id === "console-form") history.replaceState(null, "", location.pathname);
+function followLastRequest(form) {
+  if (form.id === "console-form") history.replaceState(null, "", location.pathname);
 }
 
 /** Tells screen readers the newest answer. */

@@ -1,12 +1,36 @@
-// Keeps the console of a page from asking a node that has stopped, and from showing the answer for another key.
+// Keeps the console of a page from asking a node that has stopped, from showing the answer for another key, and from
+// changing a key that the user has not typed without a question.
 import { value } from "./bind.js";
 import { on } from "./bus.js";
+import { fetchPart } from "./part.js";
 
 const STOPPED = ["down", "paused", "unknown"];
 
 export function startConsole() {
   for (const news of ["snapshot", "delta"]) on(news, ({ values }) => leaveStoppedNode(values));
-  document.getElementById("console-key").addEventListener("input", dropOtherAnswer);
+  document.getElementById("console-key").addEventListener("input", () => {
+    document.getElementById("console-filled").value = "";
+    dropOtherAnswer();
+  });
+}
+
+/**
+ * Shows the dashboard's question about a request, if it has one, and adds the confirmation to the request.
+ * @param {URLSearchParams} body the fields of any form
+ * @returns {Promise<boolean>} whether the request is to be sent
+ */
+export async function confirmFilledKey(body) {
+  if (!body.get("filledKey") || body.get("operation") === "get") return true;
+  const place = document.getElementById("console-question");
+  place.replaceChildren();
+  await fetchPart("parts/question", place.id, { method: "POST", body });
+  if (!place.hasChildNodes()) return false; // the dashboard has refused, and a toast says why
+  body.set("confirm", "yes");
+  const dialog = place.querySelector("dialog");
+  if (!dialog) return true;
+  dialog.showModal();
+  await new Promise((closed) => dialog.addEventListener("close", closed));
+  return dialog.returnValue === "yes";
 }
 
 /**

@@ -1,6 +1,7 @@
 // Sends forms without leaving the page. data-act: a control; data-part: fetches a part of the page into place.
 import { informed, value } from "./bind.js";
 import { tell } from "./bus.js";
+import { confirmFilledKey } from "./console.js";
 import { fetchPart, PATIENCE } from "./part.js";
 import { toast } from "./toast.js";
 
@@ -18,9 +19,9 @@ export function startForms() {
   document.addEventListener("click", ignoreDoubleClick);
 }
 
-// Kill and Restart take each other's place, so the second click of a double click would undo the first.
+// Kill and Restart take each other's place, so the second click of a double click would undo the first. Nor may it answer a question.
 function ignoreDoubleClick(event) {
-  if (event.detail > 1 && event.target.closest(".node button")) event.preventDefault();
+  if (event.detail > 1 && event.target.closest(".node button, .question button")) event.preventDefault();
 }
 
 // As in a field of one line; Shift+Enter begins another one.
@@ -42,6 +43,7 @@ async function send(event, form, how) {
   busy.add(form);
   button.setAttribute("aria-disabled", "true"); // not disabled, which would take the focus from it
   try {
+    if (!(await confirmFilledKey(body))) return;
     await how(form, body, button.getAttribute("formaction") ?? form.getAttribute("action"));
   } catch (error) {
     const late = error.name === "TimeoutError";
@@ -76,7 +78,7 @@ async function act(form, body, action) {
   });
   const told = await answer.json().catch(() => ({}));
   if (!answer.ok || !form.dataset.quiet) toast(told.detail ?? `Status ${answer.status}`, answer.ok);
-  tell("acted");
+  tell("acted", form);
   if (answer.ok && form.dataset.then) await fetchPart(`${form.dataset.then}`, `${form.dataset.then}-result`);
 }
 

@@ -60,6 +60,7 @@ function chooseByLink(event) {
   event.preventDefault();
   document.getElementById("console-key").value = link.dataset.lookup;
   document.getElementById("console-encoded").value = link.dataset.encoded;
+  document.getElementById("console-filled").value = link.dataset.encoded;
   dropOtherAnswer();
   choose(link.dataset.lookup, link.dataset.encoded);
   if (!link.closest("#copies")) document.getElementById("copies").scrollIntoView({ block: "nearest" });

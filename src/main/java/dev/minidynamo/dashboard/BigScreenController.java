@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.RingGeometry;
@@ -17,14 +18,16 @@ import dev.minidynamo.store.model.Key;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.view.RedirectView;
 
-import java.net.URI;
+import java.util.Map;
 import java.util.Set;
 
 /** Serves the big screen, and carries out the requests of its console. */
@@ -88,9 +91,16 @@ class BigScreenController {
         return key;
     }
 
-    /** Sends a request to a node, and redirects to the page, which lists the answer. */
+    /**
+     * Sends a request to a node, and redirects to the page, which lists the answer. If there is a
+     * question about the request, returns the page with it instead.
+     */
     @PostMapping("/" + PAGE)
-    ResponseEntity<Void> send(ConsoleFields form) {
+    ModelAndView send(ConsoleFields form, @RequestParam Map<String, String> sent, Model model) {
+        ConsoleQuestion question = ConsoleQuestion.about(form, poller.snapshot());
+        if (question != null) {
+            return new ModelAndView(page(form, model), Map.of("question", question, "sent", sent));
+        }
         ConsoleForm request = form.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {
             throw new IllegalArgumentException("The operation must be get, put or delete.");
@@ -109,7 +119,10 @@ class BigScreenController {
                                 PAGE,
                                 EncodedKey.encode(request.node()),
                                 EncodedKey.encode(request.mode()));
-        return ResponseEntity.status(HttpStatus.SEE_OTHER).location(URI.create(page)).build();
+        RedirectView redirect = new RedirectView(page);
+        redirect.setStatusCode(HttpStatus.SEE_OTHER);
+        redirect.setExposeModelAttributes(false);
+        return new ModelAndView(redirect);
     }
 
     @ExceptionHandler

@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlService;
@@ -34,6 +35,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -120,6 +122,7 @@ class PageController {
             poller.look();
         }
         table(fields, model);
+        model.addAttribute("filledKey", fields.encodedKey().encoded());
         return "index";
     }
 
@@ -186,7 +189,35 @@ class PageController {
     String console(
             ConsoleFields fields,
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
+            @RequestParam Map<String, String> sent,
             Model model) {
+        model.addAttribute("filledKey", fields.hasFilledKey() ? fields.filledKey() : "");
+        ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
+        if (question == null) {
+            send(fields, model);
+        } else {
+            model.addAttribute("question", question)
+                    .addAttribute("sent", sent)
+                    .addAttribute("form", fields.request(poller.snapshot()));
+        }
+        if (fragment != null && question == null) {
+            poller.pollSoon();
+            return "parts/console :: result";
+        }
+        poller.look();
+        table(fields, model);
+        lookup(fields, model);
+        return "index";
+    }
+
+    /** Returns the question that a request of either console would get, and sends nothing. */
+    @PostMapping("/parts/question")
+    String question(ConsoleFields fields, Model model) {
+        model.addAttribute("question", ConsoleQuestion.about(fields, poller.snapshot()));
+        return "parts/dialogs :: question";
+    }
+
+    private void send(ConsoleFields fields, Model model) {
         try {
             ConsoleForm form = fields.request(poller.snapshot());
             ConsoleResult result = console.run(form);
@@ -200,14 +231,6 @@ class PageController {
             model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""))
                     .addAttribute("unsent", true);
         }
-        if (fragment != null) {
-            poller.pollSoon();
-            return "parts/console :: result";
-        }
-        poller.look();
-        table(fields, model);
-        lookup(fields, model);
-        return "index";
     }
 
     @GetMapping("/lookup")

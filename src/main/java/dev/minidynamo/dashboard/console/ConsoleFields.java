@@ -18,6 +18,8 @@ import java.util.Locale;
  *     keptExpiry} were read
  * @param valueRequired whether a put of an empty value is refused. The pages ask for this, because
  *     their field Value is also empty after a Get
+ * @param filledKey the encoded key that the page has entered into the field Key
+ * @param confirm present if the user has confirmed the {@link ConsoleQuestion}
  */
 public record ConsoleFields(
         @Nullable String operation,
@@ -33,10 +35,17 @@ public record ConsoleFields(
         @Nullable String contextOf,
         @Nullable String keptType,
         @Nullable Long keptExpiry,
-        @Nullable Boolean valueRequired) {
+        @Nullable Boolean valueRequired,
+        @Nullable String filledKey,
+        @Nullable String confirm) {
 
     public EncodedKey encodedKey() {
         return EncodedKey.of(requireNonNullElse(key, ""), requireNonNullElse(keyEncoded, ""));
+    }
+
+    /** Whether the key is still the one that the page has entered. */
+    public boolean hasFilledKey() {
+        return encodedKey().encoded().equals(filledKey);
     }
 
     /** Returns the fields that a link to the page may enter into the console. */
@@ -47,6 +56,8 @@ public record ConsoleFields(
                 key,
                 keyEncoded,
                 value,
+                null,
+                null,
                 null,
                 null,
                 null,

@@ -182,6 +182,16 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return holdings.stream().anyMatch(holding -> !holding.hints.isEmpty());
     }
 
+    /** Whether a node has a value that nothing replaces, or an owner's copy is not known. */
+    public boolean mayHaveValue() {
+        List<CellPreview> cells = readableCells();
+        return cells.stream().anyMatch(cell -> hasValue(cell, cells))
+                || holdings.stream()
+                        .filter(holding -> owners.contains(holding.node))
+                        .map(Holding::state)
+                        .anyMatch(state -> state == State.UNKNOWN || state == State.UNREADABLE);
+    }
+
     /** Whether the newest known write of the key is a delete, or has expired. */
     boolean isGone() {
         List<CellPreview> cells = readableCells();

@@ -16,6 +16,8 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.minidynamo.store.model.Version;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -139,6 +141,34 @@ abstract class DashboardTable {
         assertThat(cluster.send("GET", url, null).headers().firstValue("Dynamo-Expires")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "'', false", "big-screen, true", "big-screen, false"})
+    void theConsoleAsksBeforeItChangesAKeyThatALinkHasFilledIn(String path, boolean scripts) {
+        String key = "linked-" + path + scripts;
+        cluster.put("n1", key, "real");
+        DashboardPage page =
+                new DashboardPage(
+                        chromium.open(
+                                cluster.dashboardUrl() + "/" + path + "?key=" + key,
+                                new Browser.NewContextOptions().setJavaScriptEnabled(scripts)));
+        Locator question = page.find(".question[open] h2");
+        page.find("#console-value").fill("typed");
+
+        page.find("#console-form [value=put]").press("Enter");
+        seen(question).hasText("Replace the value of " + key + "?");
+        page.find(".question [value=no]").press("Enter");
+        seen(question).hasCount(0);
+        seen(page.find("#console-value")).hasValue("typed");
+        seen(page.find(".key-name")).hasText(key);
+        assertThat(page.page().url()).matches(scripts ? ".*key=" + key : ".*/(console|big-screen)");
+        page.find("#console-form [value=delete]").press("Enter");
+        seen(question).hasText("Delete " + key + "?");
+        assertThat(cluster.get("n2", key)).isEqualTo("real");
+
+        page.find(".question [value=yes]").press("Enter");
+        cluster.await("the key is deleted", () -> cluster.get("n2", key) == null);
+    }
+
     @Test
     void theConsoleShowsNoAnswerOfAnotherKeyAndHidesNoChoiceThatApplies() {
         cluster.put("n1", "other", "two");
@@ -146,6 +176,10 @@ abstract class DashboardTable {
         page.succeed("put", "one", "first");
         page.find("#copies [data-lookup=other]").click();
         seen(page.result()).isEmpty();
+        page.find("#console-form [value=delete]").click();
+        seen(page.find(".question[open] h2")).hasText("Delete other?");
+        assertThat(violations(page.page())).isEmpty();
+        page.press("Escape");
 
         seen(page.find("#console-mode")).isHidden();
         page.find("#everything").check();

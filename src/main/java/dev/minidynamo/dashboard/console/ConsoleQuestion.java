@@ -1,0 +1,40 @@
+package dev.minidynamo.dashboard.console;
+
+import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The question before a console deletes or replaces a key that the user has not typed. A user who
+ * follows a link, or chooses a row of the table, may only have wanted to look at that key.
+ *
+ * @param deletes whether the request is a delete; otherwise it is a put
+ */
+public record ConsoleQuestion(EncodedKey key, boolean deletes) {
+
+    /** Returns the question about a request; null if the request can be sent without one. */
+    public static @Nullable ConsoleQuestion about(ConsoleFields fields, ClusterSnapshot cluster) {
+        EncodedKey key = fields.encodedKey();
+        if (fields.confirm() != null || !fields.hasFilledKey()) {
+            return null;
+        }
+        try {
+            ConsoleForm form = fields.request(cluster);
+            boolean answered =
+                    key.encoded().equals(fields.contextOf()) || !form.context().isEmpty();
+            boolean asks =
+                    form.deletes() || (form.puts() && !answered && mayReplace(key.key(), cluster));
+            return asks ? new ConsoleQuestion(key, form.deletes()) : null;
+        } catch (IllegalArgumentException invalid) {
+            return null; // the console refuses the request, and says why
+        }
+    }
+
+    /** A put without a context only adds a value to a cart. */
+    private static boolean mayReplace(Key key, ClusterSnapshot cluster) {
+        return !cluster.ring().keepsSiblings(key)
+                && cluster.copies().compare(key, cluster.ring()).mayHaveValue();
+    }
+}
