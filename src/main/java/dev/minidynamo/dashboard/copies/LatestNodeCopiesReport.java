@@ -21,13 +21,15 @@ import java.util.stream.Stream;
  * @param report null if the node has never sent one
  * @param atMillis the time at which the report was requested
  * @param changeMillis the time of each change in the report on this machine's clock, by its number
+ * @param firstMillis the time at which the first report of the node's process was requested
  */
 public record LatestNodeCopiesReport(
         Status status,
         @Nullable LocalCopiesReport report,
         long atMillis,
         Map<Key, KeyState> keys,
-        Map<Long, Long> changeMillis) {
+        Map<Long, Long> changeMillis,
+        long firstMillis) {
 
     /** The outcome of the last request. */
     public enum Status {
@@ -40,7 +42,7 @@ public record LatestNodeCopiesReport(
     }
 
     public static final LatestNodeCopiesReport NONE =
-            new LatestNodeCopiesReport(Status.SILENT, null, 0, Map.of(), Map.of());
+            new LatestNodeCopiesReport(Status.SILENT, null, 0, Map.of(), Map.of(), 0);
 
     /** Returns the state after a new report. A change keeps the time that it got first. */
     public LatestNodeCopiesReport after(LocalCopiesReport next, long requestedMillis) {
@@ -55,14 +57,17 @@ public record LatestNodeCopiesReport(
                 times.put(change.number(), known.getOrDefault(change.number(), estimate));
             }
         }
-        return new LatestNodeCopiesReport(Status.ANSWERED, next, requestedMillis, states, times);
+        long first = sameProcess ? firstMillis : requestedMillis;
+        return new LatestNodeCopiesReport(
+                Status.ANSWERED, next, requestedMillis, states, times, first);
     }
 
     /** Returns the state after a request without a report. Only a silent node keeps its last. */
     public LatestNodeCopiesReport after(Status failure) {
         return failure == Status.SILENT
-                ? new LatestNodeCopiesReport(failure, report, atMillis, keys, changeMillis)
-                : new LatestNodeCopiesReport(failure, null, 0, Map.of(), Map.of());
+                ? new LatestNodeCopiesReport(
+                        failure, report, atMillis, keys, changeMillis, firstMillis)
+                : new LatestNodeCopiesReport(failure, null, 0, Map.of(), Map.of(), 0);
     }
 
     public boolean isCurrent() {
@@ -74,9 +79,23 @@ public record LatestNodeCopiesReport(
         return keys.containsKey(key) || (report != null && report.complete());
     }
 
-    /** Returns when the node last changed its copy or a hint of a key; 0 if this is unknown. */
+    /**
+     * Returns when the node last changed its copy or a hint of a key; 0 if it has neither. If the
+     * node does not remember the change, as after a restart, this is the time of the version.
+     */
     long changedMillis(KeyState state) {
-        return changes(state).stream().mapToLong(this::timeOf).max().orElse(0);
+        long written =
+                Stream.concat(
+                                Stream.ofNullable(state.copy()),
+                                state.hints().stream().map(Hint::cell))
+                        .mapToLong(cell -> cell.version().wallMillis())
+                        .max()
+                        .orElse(0);
+        // If the nodes' clocks are ahead of this one, an old key must not keep new ones out.
+        return changes(state).stream()
+                .mapToLong(this::timeOf)
+                .max()
+                .orElse(Math.min(written, firstMillis));
     }
 
     public long timeOf(Change change) {

@@ -18,7 +18,9 @@ final class RecentKeyRowSelector {
     /** Few enough to follow all rows at a glance, and to leave the hints and disks in view. */
     static final int MAX_ROWS = 8;
 
-    /** The time for which a row stays at least, so that it can be read under load. */
+    /**
+     * The time for which the row of a new change stays at least, so that it can be read under load.
+     */
     static final long MIN_STAY_MILLIS = 5_000;
 
     private final List<Row> rows = new ArrayList<>();
@@ -28,8 +30,7 @@ final class RecentKeyRowSelector {
     /**
      * What the nodes report at one moment.
      *
-     * @param changedMillis the time of the last change of every key that some node has; 0 if the
-     *     time is unknown
+     * @param changedMillis the time of the last change of every key that some node has
      * @param chosen the keys that users have chosen. They are replaced last
      */
     record Observation(long nowMillis, Map<Key, Long> changedMillis, Set<Key> chosen) {}
@@ -62,7 +63,8 @@ final class RecentKeyRowSelector {
     }
 
     private void admit(Key key, long changedMillis, Observation observation) {
-        long staysUntil = changedMillis == 0 ? 0 : observation.nowMillis + MIN_STAY_MILLIS;
+        boolean justChanged = observation.nowMillis - changedMillis < MIN_STAY_MILLIS;
+        long staysUntil = justChanged ? observation.nowMillis + MIN_STAY_MILLIS : 0;
         Row row = new Row(key, changedMillis, staysUntil);
         if (rows.size() < MAX_ROWS) {
             rows.add(row);

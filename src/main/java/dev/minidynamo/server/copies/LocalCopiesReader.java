@@ -29,6 +29,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the copies and hints of a node for display. It asks no other node and changes nothing, so
@@ -47,12 +49,17 @@ final class LocalCopiesReader {
 
     private final Node node;
     private final RecentCopyChanges changes;
+    private final NewestKeysAtStart newestAtStart;
 
     /** Creates the reader, and starts to observe the node's writes. */
     LocalCopiesReader(Node node) {
         this.node = node;
         this.changes = new RecentCopyChanges(node.store().cells(), node.environment().clock());
         node.intercept(changes::observing);
+        List<IndexedCellLog> logs = new ArrayList<>(node.hints().logs().values());
+        logs.add(node.store().cells());
+        this.newestAtStart = new NewestKeysAtStart(logs);
+        newestAtStart.search(node.environment().scheduler());
     }
 
     /** Reports the given keys and those that changed last, all as they are at this moment. */
@@ -78,21 +85,11 @@ final class LocalCopiesReader {
                                         start)));
     }
 
-    /** Returns the keys that changed last. If few have since the start, adds any other keys. */
     private Set<Key> recentKeys() {
-        Set<Key> keys = new LinkedHashSet<>(changes.keys(RECENT_KEYS));
-        List<IndexedCellLog> logs = new ArrayList<>(node.hints().logs().values());
-        logs.add(node.store().cells());
-        for (IndexedCellLog log : logs) {
-            if (keys.size() < RECENT_KEYS) {
-                for (IndexEntry entry : page(log, 0, RECENT_KEYS).entries()) {
-                    if (keys.size() < RECENT_KEYS) {
-                        keys.add(entry.key());
-                    }
-                }
-            }
-        }
-        return keys;
+        return Stream.concat(changes.keys(RECENT_KEYS).stream(), newestAtStart.keys())
+                .distinct()
+                .limit(RECENT_KEYS)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns about {@code limit} entries; fewer only at the end of the index. */

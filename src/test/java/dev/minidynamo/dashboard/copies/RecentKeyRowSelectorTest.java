@@ -60,6 +60,15 @@ class RecentKeyRowSelectorTest {
     }
 
     @Test
+    void theKeysOfAnEarlierRunGiveWayAtOnce() {
+        RecentKeyRowSelector restarted = new RecentKeyRowSelector();
+        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
+        changed.put(Key.utf8("X"), now);
+        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
+        assertThat(restarted.keys()).map(Key::toString).containsExactly("hgfedcbX".split(""));
+    }
+
+    @Test
     void aChosenKeyIsReplacedLast() {
         chosen.add(Key.utf8("a"));
         write("XY");

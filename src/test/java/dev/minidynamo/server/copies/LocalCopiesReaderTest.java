@@ -103,6 +103,22 @@ class LocalCopiesReaderTest {
         script.node(0).endFor(SimNode.End.KILL, 100);
         script.run(5_000);
         reader = new LocalCopiesReader(node());
+        script.run(100);
+    }
+
+    @Test
+    void afterARestartItReportsTheKeysThatWereWrittenLast() {
+        for (int i = 0; i < 100; i++) {
+            put("k" + i, "value");
+        }
+        write("hinted", cell("for n2"), Cause.CLIENT, N2);
+        put("k7", "again");
+        restart();
+        put("k98", "after the restart");
+
+        assertThat(report().keys())
+                .extracting(state -> name(state.key()))
+                .containsExactly("k98", "k7", "hinted", "k99", "k97", "k96", "k95", "k94");
     }
 
     @Test
