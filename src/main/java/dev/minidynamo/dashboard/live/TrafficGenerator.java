@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -170,6 +171,8 @@ public final class TrafficGenerator {
                 last == null ? "0" : DisplayFormat.number(last.succeeded.get()),
                 "traffic.failed",
                 last == null ? "0" : DisplayFormat.number(last.failed.get()),
+                "traffic.state",
+                last == null ? "ok" : last.state(),
                 "traffic.failure",
                 last == null ? "" : last.failure);
     }
@@ -179,6 +182,9 @@ public final class TrafficGenerator {
 
         /** The number in the name of a subject's key, if other clients use the names before. */
         private final Map<Subject, Integer> numbers = new ConcurrentHashMap<>();
+
+        /** The subjects whose last turn has failed. */
+        private final Set<Subject> failing = ConcurrentHashMap.newKeySet();
 
         private final AtomicLong succeeded = new AtomicLong();
         private final AtomicLong failed = new AtomicLong();
@@ -190,6 +196,14 @@ public final class TrafficGenerator {
         String counts() {
             String good = DisplayFormat.number(succeeded.get());
             return good + " succeeded, " + DisplayFormat.number(failed.get()) + " failed";
+        }
+
+        /** Failures are over once every key that had one has been read and written again. */
+        String state() {
+            if (failed.get() == 0) {
+                return "ok";
+            }
+            return failing.isEmpty() ? "recovered" : "failing";
         }
 
         private void go() {
@@ -227,7 +241,9 @@ public final class TrafficGenerator {
                         put.replacing(read.context()),
                         KeyQuery.NONE.ttl(String.valueOf(TTL.toSeconds())));
                 succeeded.incrementAndGet();
+                failing.remove(subject);
             } catch (IOException e) {
+                failing.add(subject);
                 failure = "Last failure: " + e.getMessage();
                 failed.incrementAndGet();
             }

@@ -113,6 +113,20 @@ class TrafficGeneratorTest {
     }
 
     @Test
+    void failuresAreOverOnceTheirKeysSucceedAgain() {
+        traffic = new TrafficGenerator(poller, http, 1_000, Duration.ofMillis(20));
+        assertThat(value("state")).isEqualTo("ok");
+        nodes.all().getFirst().refuses = true;
+        traffic.start();
+        await().until(() -> value("state").equals("failing"));
+
+        nodes.all().getFirst().refuses = false;
+        await().until(() -> value("state").equals("recovered"));
+        assertThat(value("failed")).isNotEqualTo("0");
+        traffic.stopAndWait();
+    }
+
+    @Test
     void itLeavesTheKeyOfAnotherClientAlone() {
         nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
         new TrafficGenerator(poller, http, 10, Duration.ofMillis(100)).start();
