@@ -4,7 +4,9 @@ import { on } from "./bus.js";
 import { clock } from "./part.js";
 
 const SPAN = 300;
-const HEIGHT = 160;
+const MIN_SPAN = 120;
+const HEIGHT = 180;
+const ROOM_FOR_MARKS = 28;
 let samples = [];
 let marks = [];
 let charts = [];
@@ -102,12 +104,13 @@ function chart(name, series) {
   const plot = new uPlot(
     {
       ...size(place),
+      padding: [ROOM_FOR_MARKS, null, null, null],
       cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
       legend: { live: true, markers: { dash: (u, i) => (u.series[i].dash?.length ? "dashed" : "solid") } },
       scales: { y: { range: (u, low, high) => [0, Math.max(1, high * 1.15 || 1)] } },
       axes: [
         { ...axis, size: 24, space: 36, incrs: [60, 120, 300], values: (u, ticks) => ticks.map((seconds) => clock(seconds * 1000).slice(0, 5)) },
-        { ...axis, size: 42 },
+        { ...axis, size: 42, values: (u, ticks) => ticks.map((ticks.at(-1) < 10_000 ? whole : short).format) },
       ],
       series: [
         { label: "at", value: (u, seconds) => (seconds == null ? "–" : clock(seconds * 1000)) },
@@ -121,6 +124,8 @@ function chart(name, series) {
   charts.push({ plot, place, series });
 }
 
+const whole = new Intl.NumberFormat("en");
+const short = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
 const figure = (u, number) => (number == null ? "–" : String(+number.toFixed(number < 10 ? 1 : 0)));
 
 function draw() {
@@ -128,41 +133,57 @@ function draw() {
   const times = samples.map((s) => s.t / 1000);
   for (const { plot, series } of charts) {
     plot.setData([times, ...series.map(({ get }) => samples.map(get))], true);
-    plot.setScale("x", { min: now - SPAN, max: now });
+    plot.setScale("x", { min: Math.max(now - SPAN, Math.min(now - MIN_SPAN, times[0] ?? now)), max: now });
     if (plot.cursor.idx == null) plot.setLegend({ idx: times.length - 1 }); // else it tells what is under the pointer
   }
 }
 
 function drawMarks(plot) {
   const { ctx, bbox } = plot;
-  ctx.save();
-  ctx.font = `${11 * devicePixelRatio}px Inter`;
-  const ends = [];
-  const rows = Math.floor(bbox.height / (12 * devicePixelRatio));
-  const drawn = new Set();
+  const px = devicePixelRatio;
+  const lines = new Map();
   for (const mark of marks) {
     const x = Math.round(plot.valToPos(mark.t / 1000, "x", true));
     if (x < bbox.left || x > bbox.left + bbox.width) continue;
-    if (drawn.has(`${x} ${mark.node} ${mark.what}`)) continue;
-    drawn.add(`${x} ${mark.node} ${mark.what}`);
-    const down = mark.what !== "up";
-    ctx.strokeStyle = ctx.fillStyle = colour(down ? "bad" : "ok");
-    ctx.setLineDash(down ? [] : [4, 4]);
+    const good = mark.what === "up";
+    const words = mark.node ? `${mark.node} ${mark.what}` : good ? "healed" : "split";
+    lines.set(`${x} ${words}`, { x, good, words });
+  }
+  ctx.save();
+  Object.assign(ctx, { font: `${11 * px}px Inter`, textAlign: "center", textBaseline: "alphabetic", lineWidth: px });
+  const sorted = [...lines.values()].sort((a, b) => a.x - b.x);
+  const middles = spread(sorted, ({ words }) => ctx.measureText(words).width + 10 * px, ctx.canvas.width);
+  for (const line of sorted) {
+    ctx.strokeStyle = ctx.fillStyle = colour(line.good ? "ok" : "bad");
+    ctx.setLineDash(line.good ? [4 * px, 3 * px] : []);
     ctx.beginPath();
-    ctx.moveTo(x, bbox.top);
-    ctx.lineTo(x, bbox.top + bbox.height);
+    ctx.moveTo(line.x, bbox.top + bbox.height);
+    ctx.lineTo(line.x, bbox.top);
+    if (middles.has(line)) {
+      ctx.lineTo(middles.get(line), 16 * px);
+      ctx.fillText(line.words, middles.get(line), 12 * px);
+    }
     ctx.stroke();
-    const words = mark.node ? `${mark.node} ${down ? "✕" : "↑"}` : down ? "split" : "healed";
-    const row = freeRow(ends, x);
-    if (row >= rows) continue;
-    ends[row] = x + ctx.measureText(words).width + 6 * devicePixelRatio;
-    ctx.fillText(words, x + 3, bbox.top + (10 + 12 * row) * devicePixelRatio);
   }
   ctx.restore();
 }
 
-// Marks that are close together have their words one below the other.
-function freeRow(ends, x) {
-  const row = ends.findIndex((end) => end <= x);
-  return row < 0 ? ends.length : row;
+// The words of the marks stand in one row above the plot, each near its line. If they do not all fit, the oldest have none.
+function spread(lines, widthOf, room) {
+  const labels = [];
+  let free = room;
+  for (const line of lines.toReversed()) {
+    const width = widthOf(line);
+    if (width > free) break;
+    free -= width;
+    labels.push({ line, width, freeBefore: free });
+  }
+  const middles = new Map();
+  let left = room;
+  for (const { line, width, freeBefore } of labels) {
+    const olderWords = freeBefore - free;
+    left = Math.max(olderWords, Math.min(line.x - width / 2, left - width));
+    middles.set(line, left + width / 2);
+  }
+  return middles;
 }

@@ -49,6 +49,37 @@ abstract class DashboardFirstSteps {
             }\
             """;
 
+    /**
+     * Draws the charts with the marks of the README's steps, three seconds apart. Returns the words
+     * of those marks that lie on the canvas, above the plot, and clear of every other text.
+     */
+    private static final String LEGIBLE_MARKS =
+            """
+            async () => {
+              const { tell } = await import('/js/bus.js');
+              const t = Date.now();
+              const samples = [t - 299000, t].map(t => ({ t, ops: 9, errors: 0, hints: {} }));
+              const marks = [['n2', 'down'], ['n2', 'up'], ['', 'split'], ['', 'up']]
+                .map(([node, what], i) => ({ t: t - 10000 + 3000 * i, node, what }));
+              const canvas = document.querySelector('.chart canvas');
+              const ctx = canvas.getContext('2d');
+              let texts = [];
+              ctx.clearRect = () => (texts = []);
+              ctx.fillText = (words, x, y) => {
+                const size = ctx.measureText(words);
+                texts.push({ words, left: x - size.actualBoundingBoxLeft, right: x + size.actualBoundingBoxRight,
+                  top: y - size.actualBoundingBoxAscent, bottom: y + size.actualBoundingBoxDescent });
+              };
+              tell('snapshot', { values: {}, timeline: [], parts: {}, samples, marks });
+              await new Promise(requestAnimationFrame);
+              await new Promise(done => setTimeout(done));
+              const plotTop = document.querySelector('.chart .u-over').offsetTop;
+              const meet = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+              return texts.filter(a => /^[a-z]/.test(a.words) && a.left >= 0 && a.right <= canvas.width && a.top >= 0)
+                .filter(a => a.bottom < plotTop && !texts.some(b => meet(a, b))).map(a => a.words);
+            }\
+            """;
+
     private static Page newcomer(int width, int height) {
         Page page =
                 chromium.open(
@@ -121,8 +152,11 @@ abstract class DashboardFirstSteps {
     }
 
     @Test
-    void tenThousandEventsAtOnceDoNotHaltThePage() {
-        Page page = newcomer(1400, 900);
+    void theMarksOfTheChartsAreLegibleAndTenThousandAtOnceDoNotHaltThePage() {
+        Page page = newcomer(1200, 900);
+        DashboardPage.hide(page, true); // ends the stream, which would bring the real marks
+        assertThat(page.evaluate(LEGIBLE_MARKS))
+                .isEqualTo(List.of("n2 down", "n2 up", "split", "healed"));
         double millis = ((Number) page.evaluate(MANY_EVENTS)).doubleValue();
         assertThat(millis).isLessThan(30_000);
     }
