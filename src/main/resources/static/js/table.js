@@ -33,7 +33,7 @@ async function refresh() {
   try {
     while (outdated) {
       outdated = false;
-      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key", "walk");
+      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key", "walk", "lookup-offer");
       tell("copies");
     }
   } catch {
@@ -63,7 +63,7 @@ function chooseByLink(event) {
   document.getElementById("console-filled").value = link.dataset.encoded;
   dropOtherAnswer();
   choose(link.dataset.lookup, link.dataset.encoded);
-  if (!link.closest("#copies")) document.getElementById("copies").scrollIntoView({ block: "nearest" });
+  if (!link.closest("#copies, #lookup")) document.getElementById("copies").scrollIntoView({ block: "nearest" });
 }
 
 /** @param {SubmitEvent} event */

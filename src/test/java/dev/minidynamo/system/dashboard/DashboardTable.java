@@ -42,6 +42,19 @@ abstract class DashboardTable {
         seen(part).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
     }
 
+    /** Returns the values on the ring that touch the edge of their disc. Their ends are round. */
+    private static final String VALUES_ON_EDGES =
+            """
+            () => [...document.querySelectorAll('.held .values .copy')].filter(copy => {
+              const disc = document.querySelector(`.disc[data-node=${copy.closest('.held').dataset.node}] .body`);
+              const { a: scale, e: x, f: y } = disc.getScreenCTM();
+              const { left, right, top, height } = copy.getBoundingClientRect();
+              const inside = (disc.r.baseVal.value - parseFloat(getComputedStyle(disc).strokeWidth) / 2) * scale;
+              return [left + height / 2, right - height / 2]
+                .some(end => Math.hypot(end - x, top + height / 2 - y) + height / 2 > inside);
+            }).map(copy => copy.textContent)\
+            """;
+
     private static JsonNode debug(String node, String path) {
         String url = cluster.url(node) + "/debug/" + path;
         return JsonMapper.shared().readTree(cluster.send("GET", url, null).body());
@@ -103,6 +116,8 @@ abstract class DashboardTable {
 
         onFirstScreen(page.cell("order/15", "n2"), "hint for n1");
         seen(page.find("#copies [data-key^='order/']")).hasCount(8);
+        seen(page.find(".held[data-node=n2] .copy")).containsText("paid and sent");
+        assertThat(page.page().evaluate(VALUES_ON_EDGES)).isEqualTo(List.of());
         long keys = debug("n2", "status").at("/store/liveKeys").asLong();
         onFirstScreen(page.find("#copies .others"), keys - 8 + " more keys");
         page.page().setViewportSize(1024, 768);
@@ -234,6 +249,12 @@ abstract class DashboardTable {
 
         seen(page.cell("cart/bob", "n1").locator(".copy")).hasText(new String[] {"milk", "eggs"});
         seen(page.cell("never-chosen", "n2").locator("[data-described]")).hasText("deleted");
+
+        for (int values = 3; values <= 5; values++) {
+            cluster.put("n1", "cart/bob", "a rather long item " + values);
+            seen(page.find(".held[data-node=n1] .copy")).hasCount(values);
+            assertThat(page.page().evaluate(VALUES_ON_EDGES)).isEqualTo(List.of());
+        }
     }
 
     @Test

@@ -72,8 +72,10 @@ abstract class DashboardUse {
         cluster.put("n1", "cat", "miaow");
         DashboardPage page = live();
 
-        page.lookUp("cat");
+        page.find("#lookup-offer [data-lookup=cat]").click();
 
+        seen(page.find("#lookup-offer")).isHidden();
+        seen(page.find("#lookup-result tbody tr")).hasCount(3);
         assertThat(page.find("#lookup-result tbody td:first-child").allTextContents())
                 .containsExactly("1", "2", "3");
         seen(page.find("#lookup-result [data-answer=newest]").first()).isVisible();
