@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * The events of the agent and of all nodes, in one chronological list.
  *
  * <p>Repeated events of a node, such as stored hints, are combined into one event whose count
- * grows.
+ * grows. {@link ClusterStart} combines the events of the start.
  */
 @Component
 public final class EventTimeline {
@@ -62,6 +62,10 @@ public final class EventTimeline {
         }
     }
 
+    /** An event before it is listed. */
+    record Entry(long atMillis, String node, String category, String kind, String text) {}
+
+    private final ClusterStart start = new ClusterStart(System.currentTimeMillis());
     private final List<Event> events = new ArrayList<>();
     private final Map<String, Long> lastSequence = new HashMap<>();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
@@ -87,11 +91,13 @@ public final class EventTimeline {
 
     public void add(NodeProcessEvent event) {
         String kind = event.state().word();
-        add(event.atMillis(), event.node().value(), "process", kind, event.text());
+        Entry entry =
+                new Entry(event.atMillis(), event.node().value(), "process", kind, event.text());
+        start.onProcessEvent(event.state(), entry).forEach(this::list);
     }
 
     public void add(String node, String category, String kind, String text) {
-        add(System.currentTimeMillis(), node, category, kind, text);
+        list(new Entry(System.currentTimeMillis(), node, category, kind, text));
     }
 
     /** Adds the nodes' events since the last snapshot; must be called by one thread only. */
@@ -103,10 +109,18 @@ public final class EventTimeline {
                     lastSequence.put(process, event.sequence());
                     String kind = event.kind().toLowerCase(Locale.ROOT);
                     String shownKind = kind.replace("peer_down", "peer lost").replace('_', ' ');
-                    add(event.atMillis(), node.id(), category(kind), shownKind, event.text());
+                    Entry entry =
+                            new Entry(
+                                    event.atMillis(),
+                                    node.id(),
+                                    category(kind),
+                                    shownKind,
+                                    event.text());
+                    start.onNodeEvent(node.report(), event, entry).forEach(this::list);
                 }
             }
         }
+        start.onSnapshot(snapshot).forEach(this::list);
     }
 
     private static String category(String kind) {
@@ -119,8 +133,8 @@ public final class EventTimeline {
         };
     }
 
-    private void add(long atMillis, String node, String category, String kind, String text) {
-        Event event = insert(atMillis, node, category, kind, text);
+    private void list(Entry entry) {
+        Event event = insert(entry.atMillis, entry.node, entry.category, entry.kind, entry.text);
         // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
         // that holds the lock of a listener and calls newestFirst().
         listeners.forEach(listener -> listener.accept(event));

@@ -37,6 +37,7 @@ abstract class DashboardUse {
     @Order(1)
     void anEmptyClusterOffersSampleKeysOnThePageKeys() {
         DashboardPage page = live();
+        seen(page.find("#events li").last()).containsText("3 nodes are up, and began without data");
         page.find("[data-nav=keys]").click();
         seen(page.find("#key-list .empty")).hasText("No keys yet.");
 
