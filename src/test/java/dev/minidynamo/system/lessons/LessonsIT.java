@@ -336,7 +336,7 @@ class LessonsIT {
         Page page = open("");
         page.setViewportSize(width, 768);
         page.locator(".puzzles a").first().click();
-        seen(page.locator("nav [aria-current=page]")).hasText("Puzzles");
+        seen(page.locator("nav [aria-current=page]")).hasText("Lessons");
         page.locator(".node[data-node=n1]").click();
         var menu = page.locator("#menu").boundingBox();
         for (String part : List.of("#stage", "#sentence")) {
