@@ -12,6 +12,8 @@ import com.microsoft.playwright.Page;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 /** The big screen with three nodes. {@link DemoIT} plays the whole demo script on it. */
 abstract class DashboardBigScreen {
 
@@ -38,6 +40,9 @@ abstract class DashboardBigScreen {
                 screen.answer("Put tea"),
                 "refused It needed 2 nodes, but n1 could not reach n2 and n3.");
         screen.isLegible();
+        for (String word : List.of("shopping", "milk")) {
+            assertThat(DashboardPage.translatable(screen.page(), word)).isEqualTo(List.of());
+        }
         assertThat(violations(screen.page())).isEmpty();
     }
 

@@ -99,6 +99,18 @@ record DashboardPage(Page page) {
                 hidden);
     }
 
+    /** Returns the texts with this word in them that a browser would translate. */
+    static Object translatable(Page page, String word) {
+        return page.evaluate(
+                """
+                word => [...document.querySelectorAll('body *')]
+                  .filter(element => !element.closest('[translate=no]'))
+                  .flatMap(element => [...element.childNodes].map(node => node.data))
+                  .filter(text => text?.includes(word))\
+                """,
+                word);
+    }
+
     /** Returns how many requests of the traffic have succeeded. */
     int succeededRequests() {
         return Integer.parseInt(find(".traffic span").textContent().split(" ")[0]);

@@ -88,6 +88,9 @@ abstract class DashboardTable {
         seen(open("lunch", false).cell("lunch", "n2")).hasText("soup old");
         page.find(".hints [data-node=n1] button").click();
         seen(page.find("#hint-list tbody tr")).containsText("lunch fish");
+        for (String word : List.of("lunch", "soup", "fish")) {
+            assertThat(DashboardPage.translatable(page.page(), word)).isEqualTo(List.of());
+        }
         assertThat(violations(page.page())).isEmpty();
         page.press("Escape");
         seen(page.find("#hint-list")).hasCount(0);
@@ -263,6 +266,7 @@ abstract class DashboardTable {
         DashboardPage page = open("cart/eve", true);
         page.succeed("put", "cart/eve", "bread");
         page.succeed("get", "cart/eve", "bread");
+        assertThat(DashboardPage.translatable(page.page(), "milk")).isEqualTo(List.of());
 
         page.find(".merge [value=put]").click();
 

@@ -18,9 +18,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** What users do on the dashboard: keys, faults and events. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,7 +53,8 @@ abstract class DashboardUse {
 
     @Test
     void theFreshPageIsLiveAndShowsTheWholeCluster() {
-        DashboardPage page = live();
+        ZoneId zone = ZoneId.of("Pacific/Chatham");
+        DashboardPage page = live(new Browser.NewContextOptions().setTimezoneId(zone.getId()));
 
         seen(page.find("#stream-word")).hasText("live");
         seen(page.find(".sentence")).containsText("3 of 3 nodes up · writes OK (W=2)");
@@ -66,6 +71,16 @@ abstract class DashboardUse {
         seen(page.visible("#ring tbody tr")).hasCount(3);
         page.find("#figures-view summary").click();
         seen(page.visible("#figures tbody tr").first()).isVisible();
+
+        List<String> lastMinutes =
+                IntStream.range(-1, 20)
+                        .mapToObj(ago -> LocalTime.now(zone).minusMinutes(ago))
+                        .map(DateTimeFormatter.ofPattern("HH:mm:")::format)
+                        .toList();
+        for (String time : List.of("#figures tbody th", "#events time", ".u-legend .u-value")) {
+            seen(page.find(time).first())
+                    .hasText(Pattern.compile("^(" + String.join("|", lastMinutes) + ")"));
+        }
     }
 
     @Test
