@@ -23,6 +23,15 @@ abstract class DashboardAccess {
 
     private static final int NARROW = 360;
 
+    private static final String HOLDS_KEY_AT_EITHER_SIDE =
+            """
+            box => ['left', 'right'].every(side => {
+              box.parentElement.dataset.side = side;
+              const [key, around] = [box.querySelector('span'), box].map(each => each.getBoundingClientRect());
+              return key.left >= around.left && key.right <= around.right;
+            })\
+            """;
+
     @Test
     void withReducedMotionTheStepsAreShownWithoutAnimation() {
         DashboardPage page =
@@ -176,6 +185,9 @@ abstract class DashboardAccess {
         page.find("#figures-view summary").click();
 
         assertThat(page.page().evaluate("document.documentElement.scrollWidth")).isEqualTo(NARROW);
+        seen(page.find("#key-mark")).containsText("narrow-screen");
+        assertThat(page.find("#key-mark foreignObject").evaluate(HOLDS_KEY_AT_EITHER_SIDE))
+                .isEqualTo(true);
     }
 
     @Test
