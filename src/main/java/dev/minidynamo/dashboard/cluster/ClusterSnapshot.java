@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
  * failure, so a read also needs at least one replica of the key. Therefore the key with the fewest
  * available replicas determines how many more nodes may fail. An owner that has not received its
  * data yet is not an available replica.
+ *
+ * <p>Strict requests and lists use no fallbacks: they need R or W available replicas of each key.
  *
  * @param nodes the members in the order in which they joined, then the nodes that have not joined
  *     yet
@@ -131,6 +135,11 @@ public record ClusterSnapshot(
     public String mode() {
         boolean strict = nodes.stream().anyMatch(node -> "strict".equals(node.report().mode()));
         return strict ? "strict" : "sloppy";
+    }
+
+    /** Whether requests that name no mode are strict, and fail for some keys. */
+    public boolean refusesDefaultRequests() {
+        return mode().equals("strict") && spareForStrictRequests() < 0;
     }
 
     public long up() {
@@ -325,12 +334,14 @@ public record ClusterSnapshot(
      */
     private int spareForReads(NodeSnapshot node, Set<List<NodeId>> holders) {
         List<NodeId> reached = reached(node, readers());
-        long replicasOfWorstKey =
-                holders.stream()
-                        .mapToLong(key -> reached.stream().filter(key::contains).count())
-                        .min()
-                        .orElse(0);
-        return Math.min(reached.size() - config().r(), (int) replicasOfWorstKey - 1);
+        return Math.min(reached.size() - config().r(), replicasOfWorstKey(reached, holders) - 1);
+    }
+
+    private static int replicasOfWorstKey(List<NodeId> available, Set<List<NodeId>> holders) {
+        return holders.stream()
+                .mapToInt(key -> (int) available.stream().filter(key::contains).count())
+                .min()
+                .orElse(0);
     }
 
     private int spare(NodeSnapshot node, Set<List<NodeId>> holders) {
@@ -340,7 +351,8 @@ public record ClusterSnapshot(
 
     /**
      * Returns how many more nodes can fail, whichever they are, while every key can still be read
-     * and written. The result is negative if some key cannot be read or written now.
+     * and written by sloppy requests. The result is negative if some key cannot be read or written
+     * now.
      */
     public int spare() {
         return spare(holders());
@@ -353,20 +365,54 @@ public record ClusterSnapshot(
         return spare(owners());
     }
 
+    /** Like {@link #spare()}, for strict requests. */
+    public int spareForStrictRequests() {
+        Set<List<NodeId>> holders = holders();
+        return spareThroughAnyNode(node ->
+                Math.min(
+                        replicasOfWorstKey(reached(node, readers()), holders) - config().r(),
+                        replicasOfWorstKey(reached(node, healthy()), holders) - config().w()));
+    }
+
     /**
-     * Returns how many nodes can fail, whichever they are, while every key can still be read and
-     * written. {@code holders} has the sets of nodes that store the keys.
+     * Like {@link #spare()}, for lists. They need R owners of each key that have all their data, or
+     * else all members (P15).
+     */
+    public int spareForLists() {
+        return spareForLists(node -> node.report().pending().isEmpty());
+    }
+
+    public int spareForListsAfterCatchUp() {
+        return spareForLists(_ -> true);
+    }
+
+    private int spareForLists(Predicate<NodeSnapshot> hasAllData) {
+        Set<List<NodeId>> owners = owners();
+        return spareThroughAnyNode(node -> {
+            Stream<NodeSnapshot> complete = readers().filter(hasAllData);
+            int spare = replicasOfWorstKey(reached(node, complete), owners) - config().r();
+            boolean reachesAll =
+                    members().allMatch(NodeSnapshot::reads) && unreachableFrom(node.id()).isEmpty();
+            return reachesAll ? Math.max(0, spare) : spare;
+        });
+    }
+
+    /** {@code holders} has the sets of nodes that store the keys. */
+    private int spare(Set<List<NodeId>> holders) {
+        return spareThroughAnyNode(node -> spare(node, holders));
+    }
+
+    /**
+     * Returns how many nodes can fail, whichever they are, while some node still serves all keys.
+     * {@code spare} says how many of the nodes that a node reaches can fail while it does so.
      *
      * <p>If any k nodes fail, at least one of the k + 1 nodes with the highest {@code spare(node)}
      * is left. This node has lost at most k of the nodes that it reached, so it still serves all
      * keys if its {@code spare(node)} is at least k.
      */
-    private int spare(Set<List<NodeId>> holders) {
+    private int spareThroughAnyNode(ToIntFunction<NodeSnapshot> spare) {
         List<Integer> spares =
-                readers()
-                        .map(node -> spare(node, holders))
-                        .sorted(Comparator.reverseOrder())
-                        .toList();
+                readers().map(spare::applyAsInt).sorted(Comparator.reverseOrder()).toList();
         int failed = 0;
         while (failed < spares.size() && spares.get(failed) >= failed) {
             failed++;
@@ -376,10 +422,10 @@ public record ClusterSnapshot(
 
     /**
      * Returns how many more nodes must be up, whichever they are, until every key can be read and
-     * written.
+     * written by requests that need this number of its replicas.
      */
-    public int missingNodes() {
-        int ownersThatMeetEachKey = ring.members().staying().size() - config().n() + 1;
+    public int missingNodes(int replicas) {
+        int ownersThatMeetEachKey = ring.members().staying().size() - config().n() + replicas;
         int needed = Math.max(ownersThatMeetEachKey, Math.max(config().r(), config().w()));
         int maxReached =
                 readers().mapToInt(node -> reached(node, healthy()).size()).max().orElse(0);

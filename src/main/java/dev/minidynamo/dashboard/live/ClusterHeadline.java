@@ -156,7 +156,8 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private boolean isServing() {
         return snapshot.takesWrites()
                 && snapshot.refusingWrites().isEmpty()
-                && snapshot.readsEveryKey();
+                && snapshot.readsEveryKey()
+                && !snapshot.refusesDefaultRequests();
     }
 
     /** Says which requests fail; returns {@code otherwise} if none do. */
@@ -170,7 +171,10 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         if (!snapshot.answersReads()) {
             return "reads are refused";
         }
-        return snapshot.readsEveryKey() ? otherwise : "some keys cannot be read";
+        if (!snapshot.readsEveryKey()) {
+            return "some keys cannot be read";
+        }
+        return snapshot.refusesDefaultRequests() ? "strict requests fail for some keys" : otherwise;
     }
 
     private String hints() {

@@ -24,7 +24,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
 
     /** Returns the state that the icon shows: {@code ok}, {@code degraded} or {@code lost}. */
     public String level() {
-        if (snapshot.spare() < 0) {
+        if (snapshot.spare() < 0 || snapshot.refusesDefaultRequests()) {
             return "lost";
         }
         boolean healthy =
@@ -86,13 +86,33 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                 : "writes only through " + DisplayFormat.list(snapshot.takingWrites());
     }
 
+    /** Returns how many nodes can fail while requests of every kind succeed. */
+    private int spareForAll() {
+        return Math.min(snapshot.spareForLists(), snapshot.spareForStrictRequests());
+    }
+
+    /** Returns the kinds of requests that fail although sloppy ones succeed for every key. */
+    private List<String> refused() {
+        List<String> refused = new ArrayList<>();
+        if (snapshot.spareForLists() < 0) {
+            refused.add("lists");
+        }
+        if (snapshot.spareForStrictRequests() < 0) {
+            refused.add("some strict requests");
+        }
+        return refused;
+    }
+
     /**
-     * Returns a phrase such as " until n4 has caught up" if the cluster can lose more than {@code
-     * spare} nodes after that, or else an empty text.
+     * Returns a phrase such as " until n4 has caught up" if the cluster can lose more nodes after
+     * that, or else an empty text.
      */
-    private String until(int spare) {
+    private String until() {
         List<String> catchingUp = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();
-        if (catchingUp.isEmpty() || snapshot.spareAfterCatchUp() <= spare) {
+        boolean limits =
+                snapshot.spareAfterCatchUp() > snapshot.spare()
+                        || snapshot.spareForListsAfterCatchUp() > snapshot.spareForLists();
+        if (catchingUp.isEmpty() || !limits) {
             return "";
         }
         return " until "
@@ -101,14 +121,31 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                 + " caught up";
     }
 
+    private String missing() {
+        int sloppy = snapshot.missingNodes(1);
+        int strict = snapshot.missingNodes(Math.max(snapshot.config().r(), snapshot.config().w()));
+        return "needs "
+                + DisplayFormat.count(sloppy, "more node")
+                + " to serve all keys"
+                + (strict > sloppy ? " (" + strict + " for strict requests)" : "");
+    }
+
     private String spare() {
-        int spare = snapshot.spare();
-        if (spare < 0) {
-            return "needs "
-                    + DisplayFormat.count(snapshot.missingNodes(), "more node")
-                    + " to serve all keys";
+        int sloppy = snapshot.spare();
+        if (sloppy < 0) {
+            return missing();
         }
+        int all = spareForAll();
         String node = snapshot.up() < snapshot.nodes().size() ? "more node" : "node";
-        return "can lose " + DisplayFormat.count(spare, node) + until(spare);
+        if (all < 0) {
+            return DisplayFormat.list(refused())
+                    + " refused · sloppy reads and writes can lose "
+                    + DisplayFormat.count(sloppy, node)
+                    + until();
+        }
+        return "can lose "
+                + DisplayFormat.count(Math.min(all, sloppy), node)
+                + (all < sloppy ? " (" + sloppy + " for sloppy reads and writes)" : "")
+                + until();
     }
 }

@@ -76,16 +76,36 @@ class ClusterHealthFactsTest {
     void theHealthSentenceSpeaksOfTheKeyThatIsWorstOff() {
         NodeCondition up = NodeCondition.UP;
         NodeCondition down = NodeCondition.DOWN;
-        assertThat(sentence(snapshot(up, up, up, up, up))).endsWith("can lose 2 nodes");
-        assertThat(sentence(snapshot(up, up, up, down, down))).endsWith("can lose 0 more nodes");
+        assertThat(sentence(snapshot(up, up, up, up, up)))
+                .endsWith("can lose 1 node (2 for sloppy reads and writes)");
+        assertThat(sentence(snapshot(up, up, up, up, down)))
+                .endsWith("can lose 0 more nodes (1 for sloppy reads and writes)");
+        assertThat(sentence(snapshot(up, up, up, down, down)))
+                .endsWith(
+                        "lists and some strict requests refused · sloppy reads and writes can lose"
+                                + " 0 more nodes");
 
         ClusterSnapshot two = snapshot(up, up, down, down, down);
         assertThat(sentence(two))
                 .contains("writes OK (W=2) · some keys cannot be read · n3 down")
-                .endsWith("needs 1 more node to serve all keys");
+                .endsWith("needs 1 more node to serve all keys (2 for strict requests)");
         assertThat(new ClusterHealthFacts(two).level()).isEqualTo("lost");
         assertThat(sentence(snapshot(up, down, down, down, down)))
-                .endsWith("needs 2 more nodes to serve all keys");
+                .endsWith("needs 2 more nodes to serve all keys (3 for strict requests)");
+    }
+
+    @Test
+    void aClusterWhoseRequestsAreStrictIsJudgedByThese() {
+        NodeCondition up = NodeCondition.UP;
+        ClusterSnapshot sloppy = snapshot(up, up, NodeCondition.DOWN, NodeCondition.DOWN);
+        String ring = Long.toHexString(sloppy.ring().fingerprint());
+        ClusterSnapshot strict =
+                told(sloppy, "n1", Map.of("mode", "strict", "ringFingerprint", ring));
+
+        assertThat(new ClusterHealthFacts(sloppy).level()).isEqualTo("degraded");
+        assertThat(new ClusterHealthFacts(strict).level()).isEqualTo("lost");
+        assertThat(new ClusterHeadline(strict).text())
+                .isEqualTo("n3 and n4 are down, so strict requests fail for some keys.");
     }
 
     /** What a node tells that has yet to get these partitions. */
@@ -103,8 +123,10 @@ class ClusterHealthFactsTest {
     void theHealthSentenceDoesNotCountNodesThatAreCatchingUp() {
         ClusterSnapshot four = healthy(4);
         ClusterSnapshot moving = told(four, "n4", waiting(four, 0, Ring.PARTITIONS - 1));
-        assertThat(sentence(four)).endsWith("can lose 2 nodes");
-        assertThat(sentence(moving)).endsWith("can lose 1 node until n4 has caught up");
+        assertThat(sentence(four)).endsWith("can lose 1 node (2 for sloppy reads and writes)");
+        assertThat(sentence(moving))
+                .endsWith(
+                        "can lose 0 nodes (1 for sloppy reads and writes) until n4 has caught up");
         assertThat(new ClusterHealthFacts(moving).level()).isEqualTo("degraded");
 
         ClusterSnapshot snapshot =
@@ -133,12 +155,14 @@ class ClusterHealthFactsTest {
     }
 
     @Test
-    void noNodeOfANewClusterIsCatchingUp() {
+    void aNewClusterIsHealthyAlthoughItsListsNeedAllNodes() {
         ClusterSnapshot all = healthy(3);
         for (String id : List.of("n1", "n2", "n3")) {
             all = told(all, id, waiting(all, 0, Ring.PARTITIONS - 1));
         }
-        assertThat(sentence(all)).endsWith("can lose 1 node");
+        assertThat(sentence(all))
+                .contains("can lose 0 nodes (1 for sloppy reads and writes) until");
+        assertThat(new ClusterHealthFacts(all).level()).isEqualTo("ok");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.springframework.util.FileSystemUtils;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A cluster with more nodes than replicas, where other nodes stand in. */
 @Tag("thorough")
@@ -47,7 +48,7 @@ class DashboardOfFiveIT {
                 () ->
                         cluster.send("GET", url + "/events/state", null)
                                 .body()
-                                .contains("no hints waiting · can lose 2"));
+                                .contains("no hints waiting · can lose 1 node (2 for sloppy"));
     }
 
     @AfterAll
@@ -103,30 +104,44 @@ class DashboardOfFiveIT {
         seen(page.card("n5").locator(".detail")).hasText("waits for n2");
         seen(page.find("#headline")).containsText("n5 needs n2 to catch up");
         page.labelled("Restart n2").click();
-        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
         seen(page.card("n5").locator(".detail")).not().containsText("waits");
     }
 
+    private static List<Integer> statuses(String mode) {
+        return IntStream.range(0, 40)
+                .mapToObj(i -> cluster.url("n1") + "/kv/five-" + i + "?mode=" + mode)
+                .map(url -> cluster.send("GET", url, null).statusCode())
+                .toList();
+    }
+
     @Test
-    void withThreeOfFiveDeadThePageSaysThatSomeKeysCannotBeRead() {
+    void withEachDeadNodeThePageSaysWhichRequestsFail() {
         DashboardPage page = live();
         seen(page.find(".sentence")).containsText("5 of 5 nodes up");
-        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
         for (int i = 0; i < 40; i++) {
-            assertThat(cluster.put("n1", "five-" + i, "value")).isEqualTo(204);
+            String url = cluster.url("n1") + "/kv/five-" + i + "?w=3";
+            assertThat(cluster.send("PUT", url, "value").statusCode()).isEqualTo(204);
         }
-        for (String id : cluster.ids().subList(2, 5)) {
-            cluster.kill(id);
-        }
+        cluster.kill("n3");
+        seen(page.find(".sentence")).containsText("can lose 0 more nodes (1 for sloppy");
+        assertThat(statuses("strict")).containsOnly(200);
+        assertThat(cluster.send("GET", cluster.url("n1") + "/kv?prefix=five-", null).statusCode())
+                .isEqualTo(200);
+
+        cluster.kill("n4");
+        seen(page.find(".sentence")).containsText("lists and some strict requests refused");
+        assertThat(statuses("sloppy")).containsOnly(200);
+        assertThat(statuses("strict")).containsOnly(200, 503);
+        assertThat(cluster.send("GET", cluster.url("n1") + "/kv?prefix=five-", null).statusCode())
+                .isEqualTo(503);
+
+        cluster.kill("n5");
         seen(page.find(".sentence")).containsText("writes OK (W=2) · some keys cannot be read");
         cluster.awaitDown("n1", "n5");
-        long unread = 0;
-        for (int i = 0; i < 40; i++) {
-            String url = cluster.url("n1") + "/kv/five-" + i;
-            unread += cluster.send("GET", url, null).statusCode() == 503 ? 1 : 0;
-        }
-        assertThat(unread).isPositive();
+        assertThat(statuses("sloppy")).contains(503);
         page.find("#heal").click();
-        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
     }
 }

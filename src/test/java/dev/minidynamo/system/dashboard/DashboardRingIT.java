@@ -42,7 +42,7 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find(".node")).hasCount(4);
         seen(page.find("#toasts")).containsText("n4 has joined the ring", LONG);
         seen(page.find(".sentence")).containsText("4 of 4 nodes up");
-        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
         seen(page.find("#plan")).hasCount(0);
         seen(page.find(".arcs")).hasCount(4);
         seen(page.find("#console-node option")).hasCount(4);
