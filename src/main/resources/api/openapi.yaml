@@ -265,14 +265,14 @@ paths:
       requestBody:
         required: true
         content:
-          application/x-ndjson:
-            schema: { type: string }
-            example: |
-              {"key":"user/1","value":"Ann","contentType":"text/plain"}
-              {"key":"user/2","delete":true}
-              {"key":"user/1","get":true}
           application/json:
             schema: { type: array, items: { $ref: "#/components/schemas/BatchLine" } }
+            example:
+              - { key: user/1, value: Ann, contentType: text/plain }
+              - { key: user/2, delete: true }
+              - { key: user/1, get: true }
+          application/x-ndjson:
+            schema: { $ref: "#/components/schemas/BatchLine" }
       responses:
         "200":
           description: Every line has succeeded. A key that does not exist is no failure.

@@ -45,7 +45,7 @@ async function upload(file, maxBytes, progress) {
   for (let offset = 0; offset < file.size || !id; offset += PART_BYTES) {
     progress.value = offset / (file.size + 1);
     const body = new FormData();
-    body.set("file", file.slice(offset, offset + PART_BYTES), file.name);
+    body.set("file", file.slice(offset, offset + PART_BYTES), file.name.replaceAll("\\", "_"));
     body.set("upload", id);
     body.set("offset", String(offset));
     const answer = await fetch("keys/upload", { method: "POST", body, headers: { Accept: "application/json" } });

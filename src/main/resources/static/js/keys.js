@@ -68,6 +68,17 @@ function guard(form) {
 }
 
 /**
+ * A browser does not escape a backslash at the end of a file name, so the form could not be parsed.
+ * @param {HTMLInputElement} input
+ * @param {File} file
+ */
+function rename(input, file) {
+  const renamed = new DataTransfer();
+  renamed.items.add(new File([file], `${file.name}_`, { type: file.type }));
+  input.files = renamed.files;
+}
+
+/**
  * Enters the type of a chosen file, so that the user sees it before saving. A type that the user has entered stays.
  * @param {HTMLFormElement} form
  */
@@ -76,6 +87,7 @@ function followFile({ elements: { file: input, type, shownType, value } }) {
   let suggested = ofValue;
   input.addEventListener("change", () => {
     const [file] = input.files;
+    if (file?.name.endsWith("\\")) rename(input, file);
     input.setCustomValidity(file?.size > MAX_FILE_BYTES ? "This file is too large for a value." : "");
     if (value) value.readOnly = Boolean(file);
     const next = file ? file.type || "application/octet-stream" : ofValue;

@@ -128,7 +128,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
      * terminal mixes both outputs, and {@code docker exec -it} may send them to one file.
      */
     final ProgressLine progressLine() {
-        return new ProgressLine(System.err, !json && ProgressLine.isErrorTerminal());
+        return new ProgressLine(!json && ProgressLine.isErrorTerminal());
     }
 
     final void printError(String text) {

@@ -65,7 +65,7 @@ public final class ExportCommand implements Callable<Integer> {
                         toFile
                                 ? ExportOutput.ofFile(Path.of(file))
                                 : ExportOutput.ofStandardOutput();
-                ProgressLine progress = new ProgressLine(System.err, showsProgress)) {
+                ProgressLine progress = new ProgressLine(showsProgress)) {
             new KeyExport(client.patientClient(), mode.addTo(KeyQuery.NONE))
                     .run(AbstractKeyCommand.utf8(prefix), line -> write(line, out, progress));
             out.complete();

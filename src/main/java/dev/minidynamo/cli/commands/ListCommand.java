@@ -54,8 +54,7 @@ public final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Writer out = new OutputStreamWriter(StandardOutput.open(), StandardCharsets.UTF_8);
-        try (ProgressLine progress =
-                new ProgressLine(System.err, ProgressLine.fitsBesideOutput())) {
+        try (ProgressLine progress = new ProgressLine(ProgressLine.fitsBesideOutput())) {
             new KeyLister(client.patientClient(), mode.addTo(KeyQuery.NONE.r(r)))
                     .forEachPage(
                             AbstractKeyCommand.utf8(prefix),

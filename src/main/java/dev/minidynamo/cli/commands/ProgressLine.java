@@ -22,6 +22,11 @@ final class ProgressLine implements AutoCloseable {
     private final PrintStream out;
     private final boolean terminal;
 
+    /** Creates a line on the standard error output, which stays open. */
+    ProgressLine(boolean terminal) {
+        this(System.err, terminal);
+    }
+
     ProgressLine(PrintStream out, boolean terminal) {
         this.out = out;
         this.terminal = terminal;

@@ -108,8 +108,9 @@ final class JsonRecords implements RecordReader {
      */
     private static @Nullable String arrayOf(Outline first, boolean alone, @Nullable String key) {
         List<String> withKey =
-                first.arrays.keySet().stream()
-                        .filter(name -> first.arrays.get(name).has(key))
+                first.arrays.entrySet().stream()
+                        .filter(array -> array.getValue().has(key))
+                        .map(Map.Entry::getKey)
                         .toList();
         boolean isRecord =
                 first.has(key) ? !alone || withKey.isEmpty() : !alone && withKey.isEmpty();

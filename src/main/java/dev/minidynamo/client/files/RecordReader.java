@@ -8,6 +8,8 @@ import java.util.Map;
 interface RecordReader {
 
     /**
+     * One record.
+     *
      * @param fields the texts of the record's fields that can be a key, by name
      */
     record Item(byte[] json, Map<String, String> fields) {}

@@ -54,8 +54,10 @@ public final class BadFormFilter implements Filter {
             return false;
         }
         try {
-            request.getParts();
-            return false;
+            // Jetty drops a header that it cannot parse, such as one whose file name ends with a
+            // backslash.
+            return request.getParts().stream()
+                    .anyMatch(part -> part.getHeader("Content-Disposition") == null);
         } catch (IOException | ServletException | IllegalStateException broken) {
             return true;
         }

@@ -265,7 +265,7 @@ class ExportIT extends CommandLineFixture {
         try (RealCluster cluster =
                 RealCluster.of(1)
                         .jvmFlags("-Xmx256m")
-                        .flags("--max-value-bytes=" + KeyLimits.MAX_VALUE_BYTES)
+                        .flags("--dynamo.max-value-bytes=" + KeyLimits.MAX_VALUE_BYTES)
                         .start()) {
             Path file = folder.resolve("large.jsonl");
             try (Writer lines = Files.newBufferedWriter(file)) {

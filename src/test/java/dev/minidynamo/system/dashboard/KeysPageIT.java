@@ -393,10 +393,19 @@ class KeysPageIT {
                             cluster.dashboardUrl() + "/keys?key=" + key,
                             new Browser.NewContextOptions().setJavaScriptEnabled(script));
             page.locator("#key-file")
-                    .setInputFiles(new FilePayload("a\\", "text/x-conf", "é".getBytes(UTF_8)));
+                    .setInputFiles(
+                            new FilePayload(
+                                    script ? "a\\" : "a", "text/x-conf", "é".getBytes(UTF_8)));
             save("Saved.");
             expect(key, "é", "text/x-conf");
         }
+        page.locator("#key-file").setInputFiles(new FilePayload("a\\", "a/b", new byte[1]));
+        assertThat(
+                        page.waitForResponse(
+                                        response -> response.request().method().equals("POST"),
+                                        page.locator("#save")::click)
+                                .status())
+                .isEqualTo(400);
     }
 
     @Test
