@@ -1,22 +1,28 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.storage.StoreStatus;
 
 /** How full the memory for keys and the disk of a node are, by its last report. */
 public record NodeRoom(String memory, boolean memoryShort, String freeDisk, boolean diskShort) {
 
     public static NodeRoom of(NodeSnapshot node) {
-        StoreStatus store = node.report().store();
-        NodeReport.DiskSpace disk = node.report().disk();
-        boolean known = node.answering();
-        return new NodeRoom(
-                known ? share(store.indexBytes(), store.indexBytesMost()) : DisplayFormat.NONE,
-                known && store.isMemoryShort(),
-                known && disk != null
-                        ? share(disk.freeBytes(), disk.totalBytes())
-                        : DisplayFormat.NONE,
-                node.condition() == NodeCondition.DISK_FULL);
+        NodeReport report = node.report();
+        return node.answering()
+                ? new NodeRoom(
+                        memory(report),
+                        report.store().isMemoryShort(),
+                        freeDisk(report),
+                        node.condition() == NodeCondition.DISK_FULL)
+                : new NodeRoom(DisplayFormat.NONE, false, DisplayFormat.NONE, false);
+    }
+
+    public static String memory(NodeReport report) {
+        return share(report.store().indexBytes(), report.store().indexBytesMost());
+    }
+
+    public static String freeDisk(NodeReport report) {
+        NodeReport.DiskSpace disk = report.disk();
+        return disk == null ? DisplayFormat.NONE : share(disk.freeBytes(), disk.totalBytes());
     }
 
     /** A line may break only before "of". */

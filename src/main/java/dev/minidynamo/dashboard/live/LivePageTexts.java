@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.process.ProcessState;
@@ -122,6 +123,8 @@ final class LivePageTexts {
         Map<String, String> figures = new TreeMap<>();
         figures.put("keys", DisplayFormat.number(store.liveKeys()));
         figures.put("tombstones", DisplayFormat.number(store.tombstones()));
+        figures.put("memory", NodeRoom.memory(node));
+        figures.put("free-disk", NodeRoom.freeDisk(node));
         figures.put("hints", hints(node.hints()));
         figures.put("log", DisplayFormat.bytes(store.log().bytes()) + " in " + segments);
         figures.put("sync", DisplayFormat.micros(store.log().syncP99Nanos() / 1000));

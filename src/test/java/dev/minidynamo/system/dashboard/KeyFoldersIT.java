@@ -115,6 +115,17 @@ class KeyFoldersIT {
                         DisplayFormat.bytes(cluster.folder().toFile().getTotalSpace())
                                 .replace(' ', '\u00a0'));
 
+        Page live = chromium.open(cluster.dashboardUrl() + "/");
+        seen(live.locator("[data-figure='n1.memory']"))
+                .containsText(
+                        DisplayFormat.bytes(
+                                        cluster.json("n1", "/debug/status")
+                                                .at("/store/indexBytesMost")
+                                                .asLong())
+                                .replace(' ', '\u00a0'));
+        seen(live.locator("[data-figure='n1.free-disk']")).containsText(" of");
+        live.close();
+
         cluster.restart("n2");
         countUntil("towns/ 3,000 " + bytes + " .* 3,000 3,000 3,000");
         page.setViewportSize(360, 740);
