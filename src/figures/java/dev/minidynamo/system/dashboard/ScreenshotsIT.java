@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Takes the pictures of the documentation, of a real cluster: {@code ./mvnw -Pfigures verify
@@ -106,25 +107,24 @@ class ScreenshotsIT {
     }
 
     private static void takeThePageKeys() throws IOException {
-        String profile = "{\"id\":%d,\"plan\":\"team\",\"languages\":[\"de\",\"en\"]}";
-        for (int user = 770; user < 777; user++) {
-            String url = cluster.url("n1") + "/kv/user/" + user;
-            cluster.send(
-                    "PUT",
-                    url + "/profile",
-                    profile.formatted(user),
-                    "Content-Type",
-                    "application/json");
-            cluster.send("PUT", url + "/session?ttl=3600", "open", "Content-Type", "text/plain");
-        }
+        StringBuilder lines = new StringBuilder();
+        Map.of("order/", 4_200, "user/", 1_350, "session:", 610, "country/", 249)
+                .forEach((folder, keys) -> {
+                    for (int i = 0; i < keys; i++) {
+                        lines.append(
+                                "{\"key\":\"%s%d\",\"value\":{\"id\":%d}}".formatted(folder, i, i));
+                    }
+                });
+        cluster.send("POST", cluster.url("n1") + "/kv", lines.toString());
+        cluster.put("n1", "maintenance?ttl=3000", "tonight");
         Page page =
                 chromium.open(
-                        cluster.dashboardUrl() + "/keys?prefix=user/&key=user/771/profile",
+                        cluster.dashboardUrl() + "/keys",
                         new Browser.NewContextOptions()
                                 .setColorScheme(ColorScheme.LIGHT)
                                 .setViewportSize(WIDTH, HEIGHT)
                                 .setDeviceScaleFactor(SHARPNESS));
-        seen(page.locator("#key-copies .tag")).hasCount(1);
+        seen(page.locator("#key-list [data-folder]").last()).containsText("1,350");
         take(page, "keys.png");
     }
 
