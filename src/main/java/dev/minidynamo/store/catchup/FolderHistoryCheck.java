@@ -110,7 +110,7 @@ public final class FolderHistoryCheck {
                 members(member -> horizon.hasConsented(member, removal)).size(),
                 startup.hasGoneBack(),
                 joining || !ring.contains(self),
-                startup.isFilledAfter(removal),
+                startup.isFilling(),
                 startup.isPassed() && members == ring.members().config().n(),
                 holdsOlderCell || horizon.own().removed() > 0);
     }

@@ -14,7 +14,7 @@ package dev.minidynamo.store.catchup;
  * @param wentBack whether the node knows by other means that its folder is old. A long absence is
  *     no such evidence, because a whole cluster can be off.
  * @param joining whether the node is outside the ring or still joins it, so nobody has asked it
- * @param newFolder whether the folder was first filled after the removal
+ * @param newFolder whether the node is still filling its folder
  * @param ownsAllKeys whether the node has caught up, and is an owner of every key
  * @param hasOwnPast whether the node holds a cell from before the removal, or knows of another
  *     removal, which the member may have missed
