@@ -58,6 +58,7 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.ringChanges().setDrainMillis(drainMillis);
                     node.failureDetector()
                             .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
+                    node.onSetAside(notice -> LOG.warn("{}", notice));
                     node.problemMonitor()
                             .listen(
                                     problem -> LOG.warn("{}", problem.text()),

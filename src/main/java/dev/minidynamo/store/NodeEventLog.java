@@ -14,6 +14,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.storage.SetAsideStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Records the events of a node for the timeline of the dashboard. Once a second, it reads the
@@ -63,6 +65,8 @@ public final class NodeEventLog {
     private long snapshotAtMillis;
     private boolean mayAnswer;
     private String fileMessage = "";
+    private long reportedSetAside;
+    private Consumer<String> setAsideListener = _ -> {};
 
     NodeEventLog(
             WalStore store,
@@ -87,6 +91,10 @@ public final class NodeEventLog {
 
     List<NodeEvent> events() {
         return List.copyOf(events);
+    }
+
+    void onSetAside(Consumer<String> listener) {
+        setAsideListener = listener;
     }
 
     private void add(String kind, String text) {
@@ -120,8 +128,8 @@ public final class NodeEventLog {
     public static String runsTwice(NodeId peer) {
         return "Two processes run as "
                 + peer
-                + ", with copies of one data folder. Stop one of them, and start it with an empty"
-                + " folder and an id of its own.";
+                + ", with copies of one data folder. Stop one of them, move its folder away,"
+                + " and start it with an id of its own.";
     }
 
     private void peerChanged(NodeId peer, Liveness liveness) {
@@ -172,6 +180,7 @@ public final class NodeEventLog {
         addIfIncreased("hint_delivered", delivered, "hint", "delivered");
         addIfIncreased("pulled", pulled, "key", "pulled by anti-entropy");
         addStorageEvents(storage);
+        addSetAside(storage.setAside());
         if (mayAnswer != mayAnswerNow()) {
             mayAnswer = !mayAnswer;
             String now = mayAnswer ? "Has caught up and counts in reads." : "Must catch up first.";
@@ -189,6 +198,18 @@ public final class NodeEventLog {
         }
         addIfIncreased(
                 "compacted", status.compaction().segments(), "segment", "of the log compacted");
+    }
+
+    /** Waits for the end of a drop, so that it has one event however long it takes. */
+    private void addSetAside(SetAsideStatus setAside) {
+        if (store.horizon().isBehind()) {
+            return;
+        }
+        if (setAside.values() > reportedSetAside) {
+            add("set_aside", setAside.notice());
+            setAsideListener.accept(setAside.notice());
+        }
+        reportedSetAside = setAside.values();
     }
 
     private void addIfIncreased(String kind, long now, String noun, String verb) {

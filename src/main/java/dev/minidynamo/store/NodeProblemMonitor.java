@@ -128,6 +128,16 @@ public final class NodeProblemMonitor {
             add(NodeProblem.DISK_HANGS, SHORT_MILLIS, "The disk does not finish a write.");
         }
         add(NodeProblem.FOLDER, SHORT_MILLIS, catchUp.folderProblem());
+        String notSetAside = store.setAside().failure();
+        if (store.horizon().isBehind() && !notSetAside.isEmpty()) {
+            add(
+                    "setting aside",
+                    SHORT_MILLIS,
+                    storage.setAside().values(),
+                    "Old values cannot be set aside ("
+                            + notSetAside
+                            + "), so this node keeps them, and refuses reads.");
+        }
         String wrongClock = timestampGuard.refusal();
         if (wrongClock != null) {
             add("clock", SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");
@@ -162,7 +172,7 @@ public final class NodeProblemMonitor {
             add(
                     "catching up",
                     LONG_MILLIS,
-                    repair.partitionsToSynchronise() + repair.buriedAsReaped(),
+                    catchUp.progress(),
                     "This node makes no progress in catching up, and refuses "
                             + (repair.synchronised() ? "some reads" : "reads")
                             + (repair.waitsFor().isEmpty() ? "" : "; it needs " + repair.waitsFor())
@@ -185,7 +195,7 @@ public final class NodeProblemMonitor {
                 add("ring of " + peer, LONG_MILLIS, "The ring of " + peer + " stays different.");
             } else if (!failure.isEmpty()) {
                 String text = "Anti-entropy with " + peer + " fails (" + failure + ").";
-                add("anti-entropy with " + peer, LONG_MILLIS, text);
+                add("anti-entropy with " + peer, LONG_MILLIS, antiEntropy.pulledFrom(peer), text);
             }
         }
         for (HintStatus.Target target : hints.targets()) {

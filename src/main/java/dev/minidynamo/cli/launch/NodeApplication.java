@@ -100,8 +100,8 @@ public final class NodeApplication {
             loop.execute(new JoinTask(node, loop, membership.self())::requestJoin);
         } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
             LOG.warn(
-                    "{} was removed from the ring and serves no keys. To join again, it needs an"
-                            + " empty data folder.",
+                    "{} was removed from the ring and serves no keys. To join again, move its"
+                            + " data folder away; export --data-dir can still read it.",
                     settings.id());
         }
     }

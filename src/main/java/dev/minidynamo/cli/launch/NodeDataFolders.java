@@ -5,14 +5,19 @@ import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
 import dev.minidynamo.store.membership.NodesFileRingChange;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.OfflineFolder;
+import dev.minidynamo.store.storage.OfflineFolderReader;
 import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 import tools.jackson.core.JacksonException;
@@ -30,6 +35,14 @@ import java.util.stream.Stream;
 
 /** The data folders of a cluster that runs entirely on this machine, one for each node. */
 record NodeDataFolders(Path root) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeDataFolders.class);
+
+    /** The folder for the folders of removed nodes whose names are used again. */
+    private static final String FORMER = "former-nodes";
+
+    /** The memory for checking that a folder has no keys. A folder that needs more is kept. */
+    private static final long MAX_KEY_BYTES = 16 << 20;
 
     Path of(NodeId node) {
         return root.resolve(node.value());
@@ -204,10 +217,30 @@ record NodeDataFolders(Path root) {
         return last != null && !last.contains(node);
     }
 
-    /** Deletes the folder of a node if that node has left the ring. */
+    /**
+     * Frees the name of a node that has left the ring. Its folder is deleted if it has no keys, and
+     * otherwise moved to {@link #FORMER}: a node that was removed as dead has handed nothing over,
+     * and no node hands over what it has set aside.
+     */
     void clear(NodeId node) throws IOException {
-        if (hasLeft(node)) {
+        if (!hasLeft(node)) {
+            return;
+        }
+        if (hasNoKeys(of(node))) {
             FileSystemUtils.deleteRecursively(of(node));
+        } else {
+            Path former = Files.createDirectories(root.resolve(FORMER));
+            Path kept =
+                    Files.move(of(node), former.resolve(node + "-" + System.currentTimeMillis()));
+            LOG.warn("The folder of the former {} may have keys, so it is now {}.", node, kept);
+        }
+    }
+
+    private static boolean hasNoKeys(Path path) throws IOException {
+        OfflineFolder folder = OfflineFolder.open(new ReadOnlyFileDisk(path));
+        try (OfflineFolderReader reader =
+                new OfflineFolderReader(List.of(folder), new byte[0], MAX_KEY_BYTES, _ -> {})) {
+            return reader.isKnownToBeEmpty() && folder.damage().isEmpty();
         }
     }
 }

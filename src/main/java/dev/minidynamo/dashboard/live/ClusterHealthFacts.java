@@ -62,6 +62,13 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         if (!shortOfMemory.isEmpty()) {
             parts.add(DisplayFormat.list(shortOfMemory) + " almost out of memory for keys");
         }
+        for (NodeSnapshot node : snapshot.nodes()) {
+            long setAside = node.report().store().setAside().values();
+            if (setAside > 0) {
+                String values = withFigures ? DisplayFormat.count(setAside, "value") : "values";
+                parts.add(values + " set aside on " + node.id());
+            }
+        }
         String versions = snapshot.versionDifference();
         if (versions != null) {
             parts.add("program versions differ: " + versions);

@@ -6,7 +6,9 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.storage.SetAsideStatus;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -53,7 +55,23 @@ public record HintsAndDiskColumn(
                 kept,
                 waiting,
                 note(node, copies, kept.isEmpty() && waiting.isEmpty()),
-                LogUsageChart.of(node, copies.report(), sliceBytes));
+                withSetAside(LogUsageChart.of(node, copies.report(), sliceBytes), node));
+    }
+
+    private static LogUsageChart withSetAside(LogUsageChart disk, NodeSnapshot node) {
+        SetAsideStatus setAside = node.report().store().setAside();
+        if (setAside.values() == 0) {
+            return disk;
+        }
+        List<String> problems = new ArrayList<>(disk.problems());
+        problems.add(setAside.notice());
+        return new LogUsageChart(
+                disk.paths(),
+                disk.size(),
+                disk.replay(),
+                disk.start(),
+                disk.justStarted(),
+                problems);
     }
 
     private static KeptHints kept(HintStatus.Target target, long silentMillis) {

@@ -79,6 +79,9 @@ final class DebugResponseBuilder {
         json.put("force_p99_us", TimeUnit.NANOSECONDS.toMicros(status.log().syncP99Nanos()));
         json.put("disk_full", status.log().spaceShort());
         json.put("damaged_leaves", status.damagedLeaves());
+        json.put("set_aside_values", status.setAside().values());
+        json.put("set_aside_folder", status.setAside().folder());
+        json.put("set_aside_command", status.setAside().command());
         json.put("snapshot", status.snapshot());
         json.put("compaction", status.compaction());
         json.put("recovery_ms", status.start().millis());

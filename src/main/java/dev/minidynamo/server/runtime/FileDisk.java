@@ -37,7 +37,7 @@ public final class FileDisk implements Disk, AutoCloseable {
      * other process can read locked bytes, and other processes must be able to read the process ID
      * in the file.
      */
-    private static final long LOCKED_BYTE = 1L << 40;
+    static final long LOCKED_BYTE = 1L << 40;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
@@ -166,7 +166,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     /** Returns the process that the lock file names, unless it has ended. */
-    private static Optional<ProcessHandle> holder(FileChannel channel) throws IOException {
+    static Optional<ProcessHandle> holder(FileChannel channel) throws IOException {
         ByteBuffer text = ByteBuffer.allocate(DataDirectoryGuard.LOCK_BYTES);
         channel.read(text, 0);
         String pid =
@@ -193,7 +193,10 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public List<String> list(String directory) throws IOException {
-        Path path = resolve(directory);
+        return namesIn(resolve(directory));
+    }
+
+    static List<String> namesIn(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of();
         }
@@ -258,6 +261,11 @@ public final class FileDisk implements Disk, AutoCloseable {
         return Files.getFileStore(root).getUsableSpace();
     }
 
+    @Override
+    public String locate(String path) {
+        return resolve(path).toString();
+    }
+
     private Path resolve(String path) {
         Path resolved = root.resolve(path).normalize();
         if (!resolved.startsWith(root)) {
@@ -279,7 +287,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    private static final class OpenFile implements DiskFile {
+    static final class OpenFile implements DiskFile {
 
         private final Path path;
         private final FileChannel channel;

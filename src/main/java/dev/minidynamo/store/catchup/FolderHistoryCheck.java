@@ -183,10 +183,12 @@ public final class FolderHistoryCheck {
     private static String advice(List<NodeId> doubted, List<NodeId> doubting) {
         return ", because the folders have different histories. If the folder of "
                 + names(doubted)
-                + " comes from a copy of the cluster that ran by itself, empty it. If instead "
+                + " comes from a copy of the cluster that ran by itself, or was filled from one,"
+                + " move it away. If instead "
                 + names(doubting)
-                + " started from an old backup, delete node.json and kv/horizon there. Stop a node"
-                + " before you change its folder.";
+                + " started from an old backup, make a copy of the folder there, and then delete"
+                + " its node.json and kv/horizon. Stop a node before you change its folder. The"
+                + " command export --data-dir reads a folder that no node uses.";
     }
 
     private static String names(List<NodeId> nodes) {

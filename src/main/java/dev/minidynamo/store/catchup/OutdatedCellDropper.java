@@ -1,17 +1,28 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.hints.DroppableCells;
+import dev.minidynamo.store.merkle.DiskReadPacer;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.IndexPageWalk;
 import dev.minidynamo.store.storage.PurgeHorizon;
+import dev.minidynamo.store.storage.SetAsideFolder;
 import dev.minidynamo.store.storage.WalStore;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,21 +34,34 @@ import java.util.function.Supplier;
  * <p>A value is dropped if another owner of its key reports a removal that is later than the value
  * and than this folder. If no owner does, all of them were restored or lost. The value is then
  * kept, because it may be the last copy.
+ *
+ * <p>That owner may have a folder of another history. So a value is dropped only after it is
+ * durable in the {@link SetAsideFolder} (P1).
  */
 final class OutdatedCellDropper {
 
-    /** The number of cells that are dropped with one sync of the log. */
-    private static final int PAGE_SIZE = 128;
+    /** The number of cells that share one file when they are set aside, and one sync of the log. */
+    private static final int PAGE_SIZE = 1_024;
+
+    /** Bounds the values that are in memory at once. The last value may exceed it. */
+    private static final int MAX_BATCH_BYTES = 2 << 20;
 
     private final Ring ring;
     private final WalStore store;
     private final Supplier<List<? extends DroppableCells>> hints;
     private final Scheduler scheduler;
 
+    private final Clock clock;
     private final PurgeHorizon horizon;
 
     /** Whether all cells of the current pass could be dropped or kept so far. */
     private boolean decided;
+
+    /** Whether the current pass has failed to set cells aside. It then reads no more of them. */
+    private boolean blocked;
+
+    /** The number of copies and hints that were dropped since the start. */
+    long cellsDropped;
 
     /** The number of copies that were dropped since the start. */
     long dropped;
@@ -46,11 +70,13 @@ final class OutdatedCellDropper {
             Ring ring,
             WalStore store,
             Supplier<List<? extends DroppableCells>> hints,
-            Scheduler scheduler) {
+            Scheduler scheduler,
+            Clock clock) {
         this.ring = ring;
         this.store = store;
         this.hints = hints;
         this.scheduler = scheduler;
+        this.clock = clock;
         this.horizon = store.horizon();
     }
 
@@ -61,6 +87,7 @@ final class OutdatedCellDropper {
     void drop(Runnable done) {
         long removed = horizon.highest().removed();
         List<DroppableCells> all = all();
+        blocked = false;
         decided = all.stream().noneMatch(cells -> cells.isWritingBefore(removed));
         Scheduler.forEach(
                 all,
@@ -96,27 +123,28 @@ final class OutdatedCellDropper {
     private void drop(DroppableCells cells, long beforeMillis, Runnable done) {
         IndexPageWalk.forEachPage(
                 scheduler,
-                leaf -> cells.writtenBefore(beforeMillis, leaf, PAGE_SIZE),
-                (page, next) ->
-                        Scheduler.forEach(
-                                page, (cell, end) -> dropIfOutdated(cell, cells, end), next),
+                leaf ->
+                        blocked
+                                ? IndexEntryPage.NONE
+                                : cells.writtenBefore(beforeMillis, leaf, PAGE_SIZE),
+                (page, next) -> new PageDrop(cells, outdatedAmong(page), next).readNext(),
                 done);
     }
 
-    private void dropIfOutdated(IndexEntry cell, DroppableCells cells, Runnable done) {
-        Consumer<Boolean> onDecided =
-                isDecided -> {
-                    decided &= isDecided;
-                    done.run();
-                };
-        List<NodeId> owners = ring.owners(cell.key());
-        if (cell.tombstone()) { // It cannot bring back a value.
-            onDecided.accept(true);
-        } else if (owners.stream().anyMatch(owner -> mayHaveRemoved(owner, cell))) {
-            cells.drop(cell, onDecided);
-        } else {
-            onDecided.accept(owners.stream().allMatch(horizon::hasMessageFrom));
+    private Deque<IndexEntry> outdatedAmong(List<IndexEntry> page) {
+        Deque<IndexEntry> outdated = new ArrayDeque<>();
+        for (IndexEntry cell : page) {
+            if (cell.tombstone()) { // It cannot bring back a value.
+                continue;
+            }
+            List<NodeId> owners = ring.owners(cell.key());
+            if (owners.stream().anyMatch(owner -> mayHaveRemoved(owner, cell))) {
+                outdated.add(cell);
+            } else {
+                decided &= owners.stream().allMatch(horizon::hasMessageFrom);
+            }
         }
+        return outdated;
     }
 
     private boolean mayHaveRemoved(NodeId owner, IndexEntry cell) {
@@ -124,6 +152,69 @@ final class OutdatedCellDropper {
         return theirs != null
                 && theirs.removed() > horizon.own().consented()
                 && theirs.removed() > cell.version().wallMillis();
+    }
+
+    /**
+     * Reads the outdated cells of one page in batches. Sets each batch aside, and then drops it.
+     */
+    private final class PageDrop {
+
+        private final DroppableCells cells;
+        private final Deque<IndexEntry> unread;
+        private final Runnable done;
+        private final DiskReadPacer pacer = new DiskReadPacer(scheduler, clock);
+        private final List<KeyCell> batch = new ArrayList<>();
+        private long batchBytes;
+
+        PageDrop(DroppableCells cells, Deque<IndexEntry> unread, Runnable done) {
+            this.cells = cells;
+            this.unread = unread;
+            this.done = done;
+        }
+
+        void readNext() {
+            if (!unread.isEmpty() && batchBytes < MAX_BATCH_BYTES) {
+                read(unread.remove());
+                pacer.next(this::readNext);
+            } else if (batch.isEmpty()) {
+                done.run();
+            } else {
+                store.setAside().add(List.copyOf(batch), this::onSetAside);
+            }
+        }
+
+        private void read(IndexEntry entry) {
+            Cell cell = cells.read(entry.key());
+            if (cell != null && cell.version().equals(entry.version())) {
+                batch.add(new KeyCell(entry.key(), cell));
+                batchBytes += MerkleSync.bytesOf(batch.getLast());
+            } else { // It was replaced meanwhile, or is damaged. The next pass looks again.
+                decided = false;
+            }
+        }
+
+        private void onSetAside(boolean durable) {
+            if (!durable) {
+                decided = false;
+                blocked = true;
+                done.run();
+                return;
+            }
+            List<KeyCell> saved = List.copyOf(batch);
+            batch.clear();
+            batchBytes = 0;
+            Scheduler.forEach(saved, this::drop, this::readNext);
+        }
+
+        private void drop(KeyCell cell, Runnable end) {
+            cells.drop(
+                    cell,
+                    gone -> {
+                        decided &= gone;
+                        cellsDropped += gone ? 1 : 0;
+                        end.run();
+                    });
+        }
     }
 
     private final class StoredCopies implements DroppableCells {
@@ -139,10 +230,14 @@ final class OutdatedCellDropper {
         }
 
         @Override
-        public void drop(IndexEntry cell, Consumer<Boolean> done) {
+        public @Nullable Cell read(Key key) {
+            return store.cells().read(key);
+        }
+
+        @Override
+        public void drop(KeyCell cell, Consumer<Boolean> done) {
             store.remove(
-                    cell.key(),
-                    cell.version(),
+                    cell,
                     gone -> {
                         dropped += gone ? 1 : 0;
                         done.accept(gone);

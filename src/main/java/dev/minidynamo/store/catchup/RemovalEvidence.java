@@ -2,8 +2,8 @@ package dev.minidynamo.store.catchup;
 
 /**
  * What a node knows when a member reports a removal of tombstones to which the node has not
- * consented. If the node believes the member, it drops its older values. So the word of that member
- * alone is never enough (P1).
+ * consented. If the node believes the member, it sets its older values aside. So the word of that
+ * member alone is never enough (P1).
  *
  * <p>A node that has nothing to lose does not always believe, because it would then count toward
  * the majority. Example with five nodes: n1 has a folder of another history, n2 and n3 own no old

@@ -1,7 +1,11 @@
 package dev.minidynamo.store.hints;
 
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.IndexEntryPage;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
@@ -21,11 +25,14 @@ public interface DroppableCells {
      */
     IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit);
 
+    /** Reads the cell of a key; returns null if there is none or it is damaged. */
+    @Nullable Cell read(Key key);
+
     /**
-     * Removes a cell whose value may have been deleted on the other nodes.
+     * Removes a cell whose value may have been deleted on the other nodes, unless it has changed.
      *
      * @param dropped gets true once the cell is removed and cannot come back; false if it was not
      *     removed
      */
-    void drop(IndexEntry cell, Consumer<Boolean> dropped);
+    void drop(KeyCell cell, Consumer<Boolean> dropped);
 }

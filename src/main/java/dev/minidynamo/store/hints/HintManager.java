@@ -17,6 +17,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.HintRecord;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.version.CellMerge;
@@ -44,8 +45,6 @@ import java.util.function.Consumer;
  * <p>All methods are called on the event loop.
  */
 public final class HintManager {
-
-    private static final String DIRECTORY = "hints";
 
     /** The longest delay before a hint that has become due is noticed. */
     private static final long MAINTENANCE_MILLIS = 250;
@@ -174,7 +173,7 @@ public final class HintManager {
     }
 
     static String directory(NodeId target) {
-        return DIRECTORY + "/" + target;
+        return HintRecord.DIRECTORY + "/" + target;
     }
 
     /** Reads the hints from disk, even if some are damaged. */
@@ -202,7 +201,7 @@ public final class HintManager {
     private Map<NodeId, IndexedCellLog> readAll() throws IOException {
         Disk disk = environment.disk();
         Map<NodeId, IndexedCellLog> found = new TreeMap<>();
-        for (String name : disk.list(DIRECTORY)) {
+        for (String name : disk.list(HintRecord.DIRECTORY)) {
             NodeId target = parse(name);
             if (target == null || disk.list(directory(target)).isEmpty()) {
                 continue;

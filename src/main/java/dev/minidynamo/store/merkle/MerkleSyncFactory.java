@@ -1,6 +1,7 @@
 package dev.minidynamo.store.merkle;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
@@ -19,6 +20,7 @@ public final class MerkleSyncFactory {
     private final FailureDetector failureDetector;
     private final Clock clock;
     private final AntiEntropyOptions options;
+    private long missedCellsFetched;
 
     public MerkleSyncFactory(
             NodeId self,
@@ -46,6 +48,29 @@ public final class MerkleSyncFactory {
     public MerkleSync of(NodeId peer, BitSet partitions, Predicate<LeafEntry> wanted) {
         MerkleWalk walk = new MerkleWalk(tree, peer, store::leaf, partitions);
         return new MerkleSync(
-                self, peer, walk, wanted, store, requests, failureDetector, clock, options);
+                self,
+                peer,
+                walk,
+                wanted,
+                store,
+                requests,
+                failureDetector,
+                clock,
+                options,
+                this::onPulled);
+    }
+
+    /** Clients that keep writing would otherwise let a round that never ends seem to advance. */
+    private void onPulled(Cell cell) {
+        long ageMillis = failureDetector.clusterMillis() - cell.version().wallMillis();
+        missedCellsFetched += Math.abs(ageMillis) >= options.youngMillis() ? 1 : 0;
+    }
+
+    /**
+     * Returns the number of cells that all rounds have stored so far, including unfinished rounds.
+     * Writes that may have been under way do not count.
+     */
+    public long missedCellsFetched() {
+        return missedCellsFetched;
     }
 }

@@ -153,7 +153,8 @@ public record Membership(
                             + " cannot go: each key has "
                             + config.n()
                             + " replicas, and too few nodes would be left; add another node first"
-                            + " or, if this one is dead, start it again with an empty data folder");
+                            + " or, if the disk of this one is lost, start it again with a new"
+                            + " one");
         }
     }
 

@@ -35,4 +35,9 @@ public interface Disk {
     void syncDirectory(String directory) throws IOException;
 
     long usableBytes() throws IOException;
+
+    /** Returns the path under which an operator finds a file or directory. */
+    default String locate(String path) {
+        return path;
+    }
 }

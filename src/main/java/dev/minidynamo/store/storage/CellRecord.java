@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.SiblingsCodec;
 import dev.minidynamo.store.storage.wal.Varint;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -93,6 +94,20 @@ public record CellRecord(Key key, Cell cell, boolean removed, long hash) {
 
     boolean expires() {
         return cell.hasValue() && cell.deadSinceMillis() != Long.MAX_VALUE;
+    }
+
+    /**
+     * Whether this record takes the place of an earlier record of its key in the same log. If it is
+     * {@link #removed}, the key then has no record.
+     *
+     * <p>The higher version wins. Of two equal versions, the later record wins: either it replaced
+     * the first one, or it is a copy that compaction has made. Of two records with siblings, the
+     * later one wins too: it has an older version only if the first one could not be read when it
+     * was replaced.
+     */
+    boolean replaces(Version earlier, boolean earlierHasSiblings) {
+        return (earlierHasSiblings && cell instanceof Siblings)
+                || LastWriteWinsRule.compare(earlier, cell.version()) <= 0;
     }
 
     // ---- writing

@@ -30,12 +30,12 @@ public final class CompletePartitionsFile {
                 new StateFileWriter(
                         environment,
                         reserve,
-                        file(environment.disk(), options)::write,
+                        file(environment.disk(), options.log().directory())::write,
                         () -> partitions.toByteArray());
     }
 
-    static ChecksummedFile file(Disk disk, StoreOptions options) {
-        return new ChecksummedFile(disk, options.log().directory(), "complete", MAGIC);
+    static ChecksummedFile file(Disk disk, String directory) {
+        return new ChecksummedFile(disk, directory, "complete", MAGIC);
     }
 
     public BitSet known() {

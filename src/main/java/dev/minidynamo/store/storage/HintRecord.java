@@ -20,6 +20,9 @@ public final class HintRecord implements CellRecord.Format {
     /** The format version of logs that contain these records. */
     public static final int VERSION = 2;
 
+    /** The directory with one log for each target, in the data folder. */
+    public static final String DIRECTORY = "hints";
+
     private static final byte STORED = 1;
     private static final byte DELIVERED = 2;
     private static final byte CELL = 3;

@@ -152,7 +152,7 @@ public final class IndexedCellLog {
 
     /** Reads the cell of a key; returns null if there is none or it is damaged. */
     public @Nullable Cell read(Key key) {
-        Slot slot = index.find(key);
+        Slot slot = log.isClosed() ? null : index.find(key);
         KeyCell stored = slot == null || slot.damaged() ? null : reader.readOrReportDamage(slot);
         return stored == null ? null : stored.cell();
     }

@@ -1,12 +1,10 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.RuntimeAssertions;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.LogPosition;
-import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -321,21 +319,10 @@ final class KeyIndex {
         notifyListeners(leafOf(slot.token()), before, 0);
     }
 
-    /**
-     * Applies a record of the log while the log is opened.
-     *
-     * <p>The higher version wins. Of two equal versions, the later record wins: either it replaced
-     * the first one, or it is a copy that compaction has made. Of two records with siblings, the
-     * later one wins too: it has an older version only if the first one could not be read when it
-     * was replaced. A record with {@link CellRecord#removed} removes the entry of the key if the
-     * entry has the same version or an older one.
-     */
+    /** Applies a record of the log while the log is opened; see {@link CellRecord#replaces}. */
     void replay(CellRecord record, long position, int frameBytes) {
         Slot held = find(record.key());
-        boolean siblings = held != null && held.siblings() && record.cell() instanceof Siblings;
-        if (held != null
-                && !siblings
-                && LastWriteWinsRule.compare(version(held), record.cell().version()) > 0) {
+        if (held != null && !record.replaces(version(held), held.siblings())) {
             return;
         }
         if (!record.removed()) {

@@ -12,6 +12,9 @@ import dev.minidynamo.store.storage.wal.LogOptions;
 public record StoreOptions(
         String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance maintenance) {
 
+    /** The directory of the store in the data folder. */
+    static final String DIRECTORY = "kv";
+
     /** One segment, so that a compaction can still copy a segment when the disk is full. */
     private static final long RESERVE_BYTES = 32 << 20;
 
@@ -43,7 +46,7 @@ public record StoreOptions(
         return new StoreOptions(
                 cluster,
                 node,
-                LogOptions.defaults("kv", CellRecord.VERSION).withReserve(RESERVE_BYTES),
+                LogOptions.defaults(DIRECTORY, CellRecord.VERSION).withReserve(RESERVE_BYTES),
                 UNLIMITED_INDEX_BYTES,
                 new Maintenance(
                         SNAPSHOT_BYTES,

@@ -6,6 +6,7 @@ import dev.minidynamo.store.storage.wal.RecoveryResult;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Figures of a store, for {@code /debug/persist} and the metrics.
@@ -26,9 +27,16 @@ public record StoreStatus(
         int damagedLeaves,
         long damagedReads,
         long reads,
+        SetAsideStatus setAside,
         Snapshot snapshot,
         Compaction compaction,
         Start start) {
+
+    public StoreStatus {
+        setAside =
+                Objects.requireNonNullElse(
+                        setAside, SetAsideStatus.NONE); // Older nodes do not send it.
+    }
 
     /** Whether the memory for keys is nearly full, and should be made larger. */
     public boolean isMemoryShort() {

@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.RingFile;
+import dev.minidynamo.store.storage.StoreFiller;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,18 @@ class NodeDataFoldersTest {
         write("n3", THREE.leaving(N3).without(N3));
         assertThat(folders.isFree(N3)).isTrue();
         folders.clear(N3);
+        assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void theFolderOfARemovedNodeIsKeptIfItHasKeys() throws IOException {
+        StoreFiller.fill(root.resolve("n3"), "demo", "n3", 1, 1);
+        write("n3", THREE.without(N3));
+
+        folders.clear(N3);
+
         assertThat(root.resolve("n3")).doesNotExist();
+        assertThat(root.resolve("former-nodes"))
+                .isDirectoryRecursivelyContaining("glob:**/n3-*/kv/*.seg");
     }
 }

@@ -106,7 +106,7 @@ class ForkedFolderTest {
                 .allMatch(why -> why.startsWith("n1: " + FolderHistoryCheck.REFUSED));
         assertThat(real.node(1).node().status().problems().getFirst().text())
                 .startsWith("This node refuses the data folder of n1")
-                .contains("empty it", "node.json and kv/horizon");
+                .contains("move it away", "make a copy", "node.json and kv/horizon");
         // A node that was off for longer than the grace needs all other owners to catch up.
         if (others == Others.RUN || others == Others.RESTART) {
             assertThat(LATER).allMatch(key -> exists(real, key, 2));

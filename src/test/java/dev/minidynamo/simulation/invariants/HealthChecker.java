@@ -44,7 +44,7 @@ public final class HealthChecker {
         }
         int pending = running.catchUp().pendingPartitions();
         boolean behind = running.catchUp().mayAnswer() != ReadEligibility.YES || pending > 0;
-        long progress = behind ? pending + running.antiEntropy().status().buriedAsReaped() : 0;
+        long progress = behind ? running.catchUp().progress() : 0;
         check(node, "refuses reads", behind, progress);
         check(node, "refuses writes", running.store().cells().status().spaceShort(), 0);
         check(node, "gives out no versions", running.timestampGuard().refusal() != null, 0);

@@ -43,10 +43,10 @@ class RefusedReturnIsSilentTest {
                 NodeStatus status = script.node(node).node().status();
                 assertThat(status.problems())
                         .extracting(NodeProblem::text)
-                        .anyMatch(text -> text.contains("empty data folder"));
+                        .anyMatch(text -> text.contains("move its data folder away"));
                 assertThat(status.events())
                         .extracting(NodeEvent::text)
-                        .filteredOn(text -> text.contains("empty data folder"))
+                        .filteredOn(text -> text.contains("move its data folder away"))
                         .hasSize(1);
             }
             for (int node : new int[] {3, 4}) {

@@ -7,7 +7,10 @@ import dev.minidynamo.store.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The directory for damaged data that recovery has set aside, so that a person can examine it. */
+/**
+ * The directory for damaged data that recovery has taken out of use, so that a person can examine
+ * it.
+ */
 public record DamageQuarantine(Disk disk) {
 
     private static final String DIRECTORY = "quarantine";

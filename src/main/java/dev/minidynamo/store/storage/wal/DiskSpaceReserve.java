@@ -164,7 +164,7 @@ public final class DiskSpaceReserve {
      * Checks that a log may grow on a disk that is short of space. If deletes and compaction took
      * the last of it, the node could not write its clock file, and so could not coordinate writes.
      */
-    void requireRoomFor(long bytes) throws IOException {
+    public void requireRoomFor(long bytes) throws IOException {
         if (bytes > 0 && disk.usableBytes() < bytes + smallFilesBytes()) {
             throw new DiskFullException("the disk is full");
         }

@@ -166,9 +166,7 @@ final class LogRecovery {
      */
     private boolean replaceLost(Segment segment, @Nullable LogPosition sealedEnd)
             throws IOException {
-        boolean known =
-                manifest.gaps().stream()
-                        .anyMatch(g -> g.segment() == segment.id() && g.fromOffset() == 0);
+        boolean known = manifest.gaps().stream().anyMatch(gap -> gap.isWhole(segment.id()));
         LogPosition until = sealedEnd == null ? manifest.header(segment).start() : sealedEnd;
         if (!known) {
             long base = segment.baseSequence();

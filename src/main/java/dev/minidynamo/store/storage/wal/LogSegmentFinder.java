@@ -58,15 +58,8 @@ final class LogSegmentFinder {
             if (contents == null) {
                 return null;
             }
-            if (contents.version() > options.version()) {
-                throw new IOException(
-                        file.path()
-                                + " has format version "
-                                + contents.version()
-                                + "; this program knows version "
-                                + options.version());
-            }
-            SegmentManifest manifest = SegmentManifest.decode(contents.body());
+            SegmentManifest manifest =
+                    SegmentManifest.decode(file.path(), contents, options.version());
             if (manifest == null) {
                 return quarantine("its lists do not fit");
             }

@@ -2,6 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +28,13 @@ record SegmentManifest(long identity, List<Segment> segments, List<Gap> gaps) {
     }
 
     /** A damaged range of a segment, and the sequence number of the record after it. */
-    record Gap(long segment, long fromOffset, long toOffset, long nextSequence) {}
+    record Gap(long segment, long fromOffset, long toOffset, long nextSequence) {
+
+        /** Whether this gap stands for a missing file of that segment. */
+        boolean isWhole(long id) {
+            return segment == id && fromOffset == 0;
+        }
+    }
 
     SegmentManifest {
         segments = List.copyOf(segments);
@@ -83,6 +90,24 @@ record SegmentManifest(long identity, List<Segment> segments, List<Gap> gaps) {
             out.putLong(g.nextSequence);
         }
         return out.array();
+    }
+
+    /**
+     * Decodes the contents of a file; returns null if they are damaged.
+     *
+     * @throws IOException if the file has a later format than {@code version}
+     */
+    static @Nullable SegmentManifest decode(
+            String path, ChecksummedFile.Contents contents, int version) throws IOException {
+        if (contents.version() > version) {
+            throw new IOException(
+                    path
+                            + " has format version "
+                            + contents.version()
+                            + "; this program knows version "
+                            + version);
+        }
+        return decode(contents.body());
     }
 
     static @Nullable SegmentManifest decode(byte[] body) {
