@@ -13,14 +13,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
 
 /** {@code export}: writes every key and its value as a line of JSON. */
 @Command(
@@ -28,7 +32,8 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true,
         description =
                 "Writes all keys and values, one line of JSON per key. The command import reads"
-                        + " this format. An export that breaks off ends with INCOMPLETE.")
+                        + " this format. An export that breaks off ends with INCOMPLETE. With"
+                        + " --data-dir, it reads folders instead of a cluster.")
 public final class ExportCommand implements Callable<Integer> {
 
     private static final int KEYS_PER_PROGRESS = 1000;
@@ -43,6 +48,22 @@ public final class ExportCommand implements Callable<Integer> {
             description = "Export only the keys that begin with this text.")
     private String prefix = "";
 
+    @Option(
+            names = "--data-dir",
+            paramLabel = "FOLDER",
+            description =
+                    "Read this folder, and change nothing in it: a backup, the folder of a stopped"
+                            + " node, a folder of such folders, or a folder set-aside. Repeat the"
+                            + " option for more; the newest value of each key wins.")
+    private List<Path> folders = new ArrayList<>();
+
+    @Option(
+            names = "--partial",
+            description =
+                    "With --data-dir: accept what can be read, even if the folders are damaged or"
+                            + " do not cover the ring.")
+    private boolean partial;
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -56,8 +77,12 @@ public final class ExportCommand implements Callable<Integer> {
 
     private long written;
 
+    /** Printed after the progress line is gone. */
+    private final List<String> remarks = new ArrayList<>();
+
     @Override
     public Integer call() {
+        checkOptions();
         boolean toFile = !file.equals("-");
         boolean showsProgress =
                 toFile ? ProgressLine.isErrorTerminal() : ProgressLine.fitsBesideOutput();
@@ -66,8 +91,12 @@ public final class ExportCommand implements Callable<Integer> {
                                 ? ExportOutput.ofFile(Path.of(file))
                                 : ExportOutput.ofStandardOutput();
                 ProgressLine progress = new ProgressLine(showsProgress)) {
-            new KeyExport(client.patientClient(), mode.addTo(KeyQuery.NONE))
-                    .run(AbstractKeyCommand.utf8(prefix), line -> write(line, out, progress));
+            if (folders.isEmpty()) {
+                new KeyExport(client.patientClient(), mode.addTo(KeyQuery.NONE))
+                        .run(AbstractKeyCommand.utf8(prefix), line -> write(line, out, progress));
+            } else {
+                exportFolders(out, progress, toFile);
+            }
             out.complete();
         } catch (ClientException failure) {
             throw AbstractClientCommand.toCommandException(failure);
@@ -75,15 +104,59 @@ public final class ExportCommand implements Callable<Integer> {
             return notWritten(Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
             return notWritten(e);
+        } finally {
+            remarks.forEach(this::printError);
         }
         // A terminal mixes both outputs, and "docker exec -it" may send them to one file.
         if (toFile || !ProgressLine.isTerminal()) {
-            Objects.requireNonNull(spec)
-                    .commandLine()
-                    .getErr()
-                    .println("mini-dynamo: keys exported: " + written + ".");
+            printError("keys exported: " + written + ".");
         }
         return AbstractClientCommand.OK;
+    }
+
+    private void checkOptions() {
+        if (partial && folders.isEmpty()) {
+            throw new CommandException("--partial needs --data-dir.");
+        }
+        if (folders.contains(Path.of(""))) {
+            throw new CommandException("--data-dir is empty; it must name a folder.");
+        }
+        ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
+        for (String option : List.of("--url", "--timeout", "--token", "--mode")) {
+            if (!folders.isEmpty() && given.hasMatchedOption(option)) {
+                throw new CommandException("--data-dir asks no node, so leave out " + option + ".");
+            }
+        }
+    }
+
+    private void exportFolders(ExportOutput out, ProgressLine progress, boolean toFile) {
+        LongConsumer onRead =
+                records -> progress.text(records + " records read, " + written + " keys exported");
+        try (FolderExport export =
+                new FolderExport(folders, AbstractKeyCommand.utf8(prefix), onRead)) {
+            // A stream can still be used up to its last line, but a file would get no name.
+            if (partial || !toFile || export.gaps().isEmpty()) {
+                export.run(line -> write(line, out, progress));
+                remarks.addAll(export.notes());
+            }
+            List<String> gaps = export.gaps();
+            remarks.addAll(gaps);
+            if (!gaps.isEmpty() && !partial) {
+                throw new CommandException(
+                        AbstractClientCommand.FAILED,
+                        "the export is incomplete. To accept what can be read, add --partial.");
+            }
+            if (!gaps.isEmpty()) {
+                remarks.add("the export is partial.");
+            }
+        }
+    }
+
+    private void printError(String sentence) {
+        Objects.requireNonNull(spec)
+                .commandLine()
+                .getErr()
+                .println("mini-dynamo: " + TerminalText.escape(sentence));
     }
 
     private void write(KeyLine line, ExportOutput out, ProgressLine progress) {

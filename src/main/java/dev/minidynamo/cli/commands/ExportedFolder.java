@@ -1,0 +1,83 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
+import dev.minidynamo.store.storage.OfflineFolder;
+import dev.minidynamo.store.storage.SetAsideFolder;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A folder that {@code export --data-dir} reads, under the path that the user knows. */
+record ExportedFolder(Path path, OfflineFolder contents) {
+
+    /**
+     * Opens the given folders, each of them once. A folder that contains the folders of nodes, such
+     * as {@code data}, stands for all of these. Throws a {@link CommandException} if a folder is
+     * missing, in use, or of another kind.
+     */
+    static List<ExportedFolder> open(List<Path> given) {
+        Map<Path, ExportedFolder> byRealPath = new LinkedHashMap<>();
+        for (Path one : given) {
+            try {
+                for (Path path : find(one)) {
+                    requireUnused(path);
+                    OfflineFolder contents = OfflineFolder.open(new ReadOnlyFileDisk(path));
+                    byRealPath.putIfAbsent(path.toRealPath(), new ExportedFolder(path, contents));
+                }
+            } catch (IOException e) {
+                throw unreadable(one, e);
+            }
+        }
+        return List.copyOf(byRealPath.values());
+    }
+
+    private static List<Path> find(Path given) throws IOException {
+        if (!Files.isDirectory(given.toRealPath())) {
+            throw new FileAlreadyExistsException(given.toString());
+        }
+        ReadOnlyFileDisk disk = new ReadOnlyFileDisk(given);
+        if (OfflineFolder.isOfANode(disk) || OfflineFolder.isSetAside(disk)) {
+            return List.of(given);
+        }
+        List<Path> inside = new ArrayList<>();
+        for (String name : disk.list("")) {
+            // Only root may read the folder lost+found of a volume.
+            if (!name.equals("lost+found")
+                    && OfflineFolder.isOfANode(new ReadOnlyFileDisk(given.resolve(name)))) {
+                inside.add(given.resolve(name));
+            }
+        }
+        if (inside.isEmpty()) {
+            throw new CommandException(
+                    "%s has no data of a node. Give a node's data folder or its backup, which contains the folder kv; a folder of such folders; or a folder %s with values."
+                            .formatted(given, SetAsideFolder.NAME));
+        }
+        return inside;
+    }
+
+    /** Throws a {@link CommandException} if a node runs with a folder. */
+    static void requireUnused(Path path) {
+        try {
+            new ReadOnlyFileDisk(path).requireUnused();
+        } catch (DataDirectoryInUseException inUse) {
+            throw new CommandException(
+                    AbstractClientCommand.FAILED,
+                    inUse.getMessage() + ". Stop the node, or export without --data-dir.");
+        } catch (IOException e) {
+            throw unreadable(path, e);
+        }
+    }
+
+    private static CommandException unreadable(Path path, IOException cause) {
+        return new CommandException(
+                path + " cannot be read: " + CommandException.cause(cause) + ".");
+    }
+}

@@ -1,0 +1,187 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.OfflineFolder;
+import dev.minidynamo.store.storage.OfflineFolderReader;
+import dev.minidynamo.store.version.CellMerge;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** One export from folders instead of a cluster, with what the user has to know about it. */
+final class FolderExport implements AutoCloseable {
+
+    /** Leaves the rest of the heap for values, and for the garbage collector. */
+    private static final int SHARES_OF_HEAP = 2;
+
+    private static final long MAX_BYTES_BESIDE_KEYS = 32 << 20;
+
+    private static final long MIN_BYTES_FOR_KEYS = 4 << 20;
+
+    /** A damaged disk can have thousands of such files. */
+    private static final int MAX_DAMAGED_FILES_SHOWN = 10;
+
+    private final List<Path> given;
+    private final List<ExportedFolder> folders;
+    private final OfflineFolderReader reader;
+    private final long nowMillis = System.currentTimeMillis();
+
+    /** The number of keys with a value that only a folder of set-aside values has. */
+    private long onlySetAside;
+
+    /** The number of keys with a value that is set aside, and hidden by a later delete. */
+    private long hidden;
+
+    /**
+     * Opens the folders, and reads their logs once.
+     *
+     * @param progress gets the number of records read so far
+     */
+    FolderExport(List<Path> given, byte[] prefix, LongConsumer progress) {
+        this.given = given;
+        this.folders = ExportedFolder.open(given);
+        long heap = Runtime.getRuntime().maxMemory();
+        long keyBytes =
+                Math.max(MIN_BYTES_FOR_KEYS, (heap - MAX_BYTES_BESIDE_KEYS) / SHARES_OF_HEAP);
+        this.reader = new OfflineFolderReader(contents(), prefix, keyBytes, progress);
+    }
+
+    private List<OfflineFolder> contents() {
+        return folders.stream().map(ExportedFolder::contents).toList();
+    }
+
+    /** Passes a line for each key that has a value to {@code output}, in key order. */
+    void run(Consumer<KeyLine> output) {
+        reader.forEach(found -> {
+            List<ValueToWrite> values = valuesOf(found.cell());
+            count(found, !values.isEmpty());
+            if (!values.isEmpty()) {
+                output.accept(new KeyLine(KeyLine.Action.PUT, found.key().bytes(), values, ""));
+            }
+        });
+        folders.forEach(folder -> ExportedFolder.requireUnused(folder.path()));
+    }
+
+    private List<ValueToWrite> valuesOf(Cell cell) {
+        return Siblings.of(cell).shownAt(nowMillis).stream()
+                .map(live ->
+                        new ValueToWrite(
+                                live.value(), live.contentType(), 0, live.expiresAtMillis()))
+                .toList();
+    }
+
+    private void count(OfflineFolderReader.Found found, boolean exported) {
+        Cell setAside = found.setAside();
+        if (setAside == null || setAside.isDeadAt(nowMillis)) {
+            return;
+        }
+        if (!exported) {
+            hidden++;
+        } else if (found.kept() == null || !CellMerge.includes(found.kept(), setAside)) {
+            onlySetAside++;
+        }
+    }
+
+    /** Returns a sentence for each reason why keys may be missing; empty if there is none. */
+    List<String> gaps() {
+        List<String> gaps = new ArrayList<>();
+        for (ExportedFolder folder : folders) {
+            folder.contents()
+                    .damage()
+                    .forEach(what -> gaps.add("in " + folder.path() + ", " + what + "."));
+        }
+        int more = gaps.size() - MAX_DAMAGED_FILES_SHOWN;
+        if (more > 0) {
+            gaps.subList(MAX_DAMAGED_FILES_SHOWN, gaps.size()).clear();
+            gaps.add("more files with damage: " + more + ".");
+        }
+        long uncovered = Arrays.stream(copies()).filter(copies -> copies == 0).count();
+        if (uncovered > 0) {
+            gaps.add(uncovered(uncovered));
+        }
+        return gaps;
+    }
+
+    /** Returns for each partition how many of the folders have a whole copy of it. */
+    private int[] copies() {
+        int[] copies = new int[Ring.PARTITIONS];
+        contents().forEach(folder -> folder.partitions().stream().forEach(at -> copies[at]++));
+        return copies;
+    }
+
+    private String uncovered(long partitions) {
+        StringBuilder text =
+                new StringBuilder(
+                        "the folders do not cover the ring; %d %% of it is missing."
+                                .formatted(Math.ceilDiv(100 * partitions, Ring.PARTITIONS)));
+        for (ExportedFolder folder : folders) {
+            if (folder.contents().isBehind()) {
+                text.append(" The node of " + folder.path() + " is not known to have caught up.");
+            }
+        }
+        Membership ring = newestRing();
+        if (ring != null) {
+            text.append(" The members of the ring are " + join(ring.config().ids()) + ".");
+        }
+        return text.toString();
+    }
+
+    private @Nullable Membership newestRing() {
+        return contents().stream()
+                .map(OfflineFolder::ring)
+                .filter(Objects::nonNull)
+                .max(Membership.BY_AGE)
+                .orElse(null);
+    }
+
+    /** Returns sentences about the export that do not make it partial. Call it after the export. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        List<Path> read = folders.stream().map(ExportedFolder::path).toList();
+        if (!given.containsAll(read)) {
+            notes.add("folders read: " + join(read) + ".");
+        }
+        Membership ring = newestRing();
+        int fewest = Arrays.stream(copies()).min().orElse(0);
+        if (ring != null && fewest > 0 && fewest + ring.config().w() <= ring.config().n()) {
+            notes.add(
+                    "the folders have only %d of the %d copies of some keys, so they lack the writes and deletes that these copies have missed."
+                            .formatted(fewest, ring.config().n()));
+        }
+        if (onlySetAside > 0) {
+            notes.add(
+                    "keys whose value was set aside: "
+                            + onlySetAside
+                            + ". Clients may have deleted them on purpose.");
+        }
+        if (hidden > 0) {
+            notes.add(
+                    "keys left out, because a later delete hides the value that was set aside: "
+                            + hidden
+                            + ". To get them, give only the folders set-aside.");
+        }
+        return notes;
+    }
+
+    private static String join(List<?> items) {
+        return items.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}
