@@ -34,6 +34,7 @@ final class ClusterFork {
 
     /**
      * Runs the copies up to the present time of the original, and returns the folder of one node.
+     * Forks that are taken and run at the same times have the same history.
      *
      * @param deletes whether a key is deleted there, which no client of the original uses
      */
@@ -48,7 +49,7 @@ final class ClusterFork {
             copy.boot();
         }
         if (deletes) {
-            fork.after(START_MILLIS, () -> delete(fork.nodes.get(node)));
+            fork.after(START_MILLIS, () -> delete(fork.nodes.getFirst()));
         }
         fork.loop.runFor(now - fork.loop.nowMillis());
         return FolderCopy.whole(fork.nodes.get(node));

@@ -303,6 +303,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             Version version = done.version();
             checkStamp(operation, version);
             acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
+            monitor.erasedValues().acknowledged(operation);
             monitor.lostWrites().acknowledged(operation.key, version, operation.quorum);
             if (outcome.rounds().strict()) {
                 strictlyStored.merge(operation.key, version, ClientHistoryChecker::higher);

@@ -60,6 +60,9 @@ public final class ConvergenceChecker {
                         + " is not synchronised: "
                         + running.antiEntropy().status().notSynchronisedBecause();
             }
+            if (running.store().horizon().doubtedRemoval() > 0) {
+                return node.id + " refuses a folder";
+            }
             int outstanding = running.antiEntropy().status().partitionsToSynchronise();
             if (outstanding > 0) {
                 return node.id + " has yet to compare " + outstanding + " partitions";
@@ -114,6 +117,7 @@ public final class ConvergenceChecker {
     /** Checks the converged cluster. */
     public void check() {
         monitor.history().checkAllEnded();
+        monitor.erasedValues().check();
         for (Key key : cluster.keys) {
             List<Reply> copies = new ArrayList<>();
             for (SimNode owner : cluster.owners(cluster.newestRing(), key)) {

@@ -41,6 +41,11 @@ public final class InvariantMonitor implements SimClusterListener {
     private final TimestampChecker timestampChecker;
     private final SnapshotWitnessTracker snapshots;
     private final ListChecker lists;
+    private final ErasedValueChecker erasedValues;
+    private final boolean mayBeMisled;
+
+    /** Whether a healthy node has believed a fork. Only I14 then says what must be left. */
+    private boolean misled;
 
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
@@ -53,6 +58,16 @@ public final class InvariantMonitor implements SimClusterListener {
         this.timestampChecker = new TimestampChecker(cluster);
         this.snapshots = new SnapshotWitnessTracker(cluster, stores);
         this.lists = new ListChecker(cluster, this);
+        this.erasedValues = new ErasedValueChecker(cluster, versions);
+        this.mayBeMisled = PlanQueries.mayMislead(cluster.plan);
+    }
+
+    public ErasedValueChecker erasedValues() {
+        return erasedValues;
+    }
+
+    boolean isMisled() {
+        return misled;
     }
 
     public ListChecker lists() {
@@ -79,6 +94,7 @@ public final class InvariantMonitor implements SimClusterListener {
 
     @Override
     public void destroyed(SimNode node) {
+        erasedValues.destroyed(node);
         destroyed(node, List.of());
     }
 
@@ -187,7 +203,7 @@ public final class InvariantMonitor implements SimClusterListener {
                 node.faults.hasInjectedAny()
                         || isLost(node)
                         || (why.startsWith(FolderHistoryCheck.REFUSED)
-                                && 2 * disksLost() > cluster.members().size()),
+                                && (mayBeMisled || 2 * disksLost() > cluster.members().size())),
                 "P9",
                 () -> node.id + " stops, though its disk gave no error: " + why);
     }
@@ -240,10 +256,18 @@ public final class InvariantMonitor implements SimClusterListener {
 
     /** Called after every event. */
     public void afterEvent() {
+        if (mayBeMisled && !misled && cluster.nodes.stream().anyMatch(this::believesFork)) {
+            misled = true;
+            cluster.nodes.forEach(node -> destroyed(node, List.of()));
+        }
         timestampChecker.afterEvent();
         stores.afterEvent();
         unsynced().afterEvent();
         lostWrites.afterEvent();
+    }
+
+    private boolean believesFork(SimNode node) {
+        return !isLost(node) && node.opened() != null && node.opened().store().horizon().isBehind();
     }
 
     // ---- messages

@@ -161,6 +161,9 @@ public final class LostWriteChecker {
 
     /** I3: the least version that the owners must hold in the end; null if they need none. */
     Version owed(Key key) {
+        if (monitor.isMisled()) {
+            return null;
+        }
         Version version = monitor.history().surfaced(key);
         Version lost = gone.get(key);
         boolean isGone = lost != null && lost.compareTo(version) >= 0;

@@ -322,7 +322,7 @@ public final class SiblingHistoryChecker {
     }
 
     /** S2 and S3 of what was found at any time; returns the numbers of the values. */
-    Set<Integer> check(Key key, Siblings held) {
+    public Set<Integer> check(Key key, Siblings held) {
         List<Integer> ids = new ArrayList<>();
         held.values().forEach(value -> ids.add(number(value)));
         Set<Integer> found = new HashSet<>();
@@ -363,17 +363,25 @@ public final class SiblingHistoryChecker {
 
     /** S1 and S2 of what all owners hold in the end. */
     public void checkEnd(Key key, Siblings held) {
-        Set<Integer> found = check(key, held);
-        Set<Integer> seen = new HashSet<>();
+        check(key, held);
         for (Write write : writes.values()) {
-            if (write.key.equals(key) && !write.neverTookPlace()) {
-                seen.addAll(write.saw);
-            }
             boolean replaces = write.key.equals(key) && write.isAcknowledged();
             InvariantViolation.check(
                     !replaces || Collections.disjoint(versions(held), write.sawVersions),
                     "S2",
                     () -> key + " has " + held + " again after " + write);
+        }
+        checkNothingLost(key, held);
+    }
+
+    /** S1 of what is left of a key in the end. */
+    public void checkNothingLost(Key key, Siblings held) {
+        Set<Integer> found = numbers(held);
+        Set<Integer> seen = new HashSet<>();
+        for (Write write : writes.values()) {
+            if (write.key.equals(key) && !write.neverTookPlace()) {
+                seen.addAll(write.saw);
+            }
         }
         for (Write write : writes.values()) {
             boolean stays = !write.deletes && write.ttlMillis == 0;

@@ -21,6 +21,7 @@
  *       ClientHistoryChecker}, {@link ResourceBoundsChecker}.
  *   <li>I12, what is shown or acknowledged is durable: {@link DurabilityChecker}.
  *   <li>I13, a node that keeps refusing does not call itself healthy: {@link HealthChecker}.
+ *   <li>I14, no node erases a value, whatever operators do: {@link ErasedValueChecker}.
  *   <li>P3, healthy nodes serve requests: {@code Simulation}, {@link ClientHistoryChecker}.
  *   <li>P7, tombstones are removed, but not too early: {@link StoreHistoryChecker}, {@link
  *       ConvergenceChecker}.

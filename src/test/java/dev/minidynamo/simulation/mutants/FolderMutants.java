@@ -7,14 +7,19 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.ForwardingDisk;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.SetAsideFolder;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
+import java.io.IOException;
 import java.util.List;
 
 /** Bugs that show when operators replace or delete folders. */
@@ -33,6 +38,24 @@ final class FolderMutants {
                         "a node whose folder is deleted goes on in silence",
                         MutantSeams.ports(FolderMutants::neverEnding),
                         FaultKind.FOLDER_DELETED));
+        all.add(
+                new Mutant(
+                        "a node drops its old values without setting them aside",
+                        MutantSeams.disk(FolderMutants::keepingNothing),
+                        PlanQueries::mayMislead));
+    }
+
+    private static Disk keepingNothing(Disk disk) {
+        return new ForwardingDisk(disk) {
+            @Override
+            public void rename(String from, String to) throws IOException {
+                if (to.startsWith(SetAsideFolder.NAME)) {
+                    real.delete(from);
+                } else {
+                    real.rename(from, to);
+                }
+            }
+        };
     }
 
     private static NodeEnvironment neverEnding(NodeEnvironment p) {

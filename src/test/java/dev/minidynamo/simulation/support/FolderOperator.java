@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -9,11 +10,12 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * An operator who follows the advice of a node that refuses the folder of another one. The operator
- * changes only folders that the plan has replaced. So nodes that refuse each other without a reason
- * never converge.
+ * changes only folders that the plan has replaced, or that were filled from these. So nodes that
+ * refuse each other without a reason never converge.
  */
 final class FolderOperator {
 
@@ -22,10 +24,15 @@ final class FolderOperator {
 
     private final SimCluster cluster;
     private final FaultInjector injector;
+    private final Consumer<SimNode> moveAway;
 
-    FolderOperator(SimCluster cluster, FaultInjector injector) {
+    /**
+     * @param moveAway keeps the folder of a node, before the node gets an empty one
+     */
+    FolderOperator(SimCluster cluster, FaultInjector injector, Consumer<SimNode> moveAway) {
         this.cluster = cluster;
         this.injector = injector;
+        this.moveAway = moveAway;
     }
 
     void start() {
@@ -37,14 +44,22 @@ final class FolderOperator {
         for (SimNode node : cluster.nodes) {
             List<SimNode> refused =
                     cluster.nodes.stream().filter(peer -> refuses(node, peer)).toList();
-            SimNode forked = refused.stream().filter(this::isForked).findFirst().orElse(null);
-            if (forked != null) {
-                injector.inject(new PlanStep.Fault(0, FaultKind.WIPE, forked.index, 0, 200, 0));
+            List<SimNode> forked =
+                    refused.stream()
+                            .filter(peer -> isForked(peer) || refusesFollowers(node))
+                            .toList();
+            for (SimNode peer : forked) {
+                moveAway.accept(peer);
+                injector.inject(new PlanStep.Fault(0, FaultKind.WIPE, peer.index, 0, 200, 0));
+            }
+            if (!forked.isEmpty()) {
                 return;
             }
             if (!refused.isEmpty() && isReplaced(node)) {
                 node.endFor(SimNode.End.KILL, 200);
                 List.of("node.json", "kv/horizon").forEach(node.disk()::remove);
+            } else if (isStuckOnAFork(node)) {
+                node.endFor(SimNode.End.KILL, 200);
             }
         }
     }
@@ -56,8 +71,26 @@ final class FolderOperator {
                         .anyMatch(problem -> problem.subject().equals(NodeProblem.FOLDER));
     }
 
+    /**
+     * A node that has believed a fork while it caught up refuses older values until it restarts.
+     */
+    private boolean isStuckOnAFork(SimNode node) {
+        if (node.node() == null || !refusesFollowers(node)) {
+            return false;
+        }
+        PurgeHorizon horizon = node.node().store().horizon();
+        return horizon.highest().removed() > horizon.own().removed()
+                && node.node().problemMonitor().problems().stream()
+                        .anyMatch(problem -> problem.subject().equals("catching up"));
+    }
+
     private boolean isForked(SimNode node) {
         return PlanQueries.has(cluster.plan, FaultKind.FORKED_FOLDER, node);
+    }
+
+    /** Whether the peers that a node refuses may have filled their folders from a fork. */
+    private boolean refusesFollowers(SimNode node) {
+        return PlanQueries.mayMislead(cluster.plan) && !isForked(node);
     }
 
     private boolean isReplaced(SimNode node) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.simulation.support;
 
+import dev.minidynamo.simulation.invariants.FolderContents;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
@@ -15,6 +16,7 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrashError;
+import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
@@ -22,6 +24,7 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** One run of one plan in which clients use keys that keep siblings. */
 public final class SiblingSimulation {
@@ -51,6 +54,7 @@ public final class SiblingSimulation {
     private final FaultInjector injector;
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
+    private final List<SimDisk> movedAway = new ArrayList<>();
 
     SiblingSimulation(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         this.plan = plan;
@@ -86,7 +90,11 @@ public final class SiblingSimulation {
 
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
-        new FolderOperator(cluster, injector).start();
+        new FolderOperator(
+                        cluster,
+                        injector,
+                        node -> movedAway.add(FolderContents.copyOf(node.disk())))
+                .start();
         runFor(200);
         for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
@@ -148,6 +156,9 @@ public final class SiblingSimulation {
             if (node == null || node.catchUp().mayAnswer() != ReadEligibility.YES) {
                 return member.id + " is not there yet";
             }
+            if (node.store().horizon().doubtedRemoval() > 0) {
+                return member.id + " refuses a folder";
+            }
             node.antiEntropy().setEnabled(true);
             if (node.hints().status().count() > 0) {
                 return member.id + " holds hints";
@@ -179,14 +190,22 @@ public final class SiblingSimulation {
                 .toList();
     }
 
+    /** If healthy nodes may have believed a fork, a value only has to be in some folder (I14). */
     private void check() {
+        List<SimDisk> disks = new ArrayList<>(movedAway);
+        cluster.nodes.forEach(node -> disks.add(node.disk()));
+        Map<Key, Cell> inFolders = PlanQueries.mayMislead(plan) ? FolderContents.of(disks) : null;
         for (Key key : keys()) {
-            Siblings nothing = new Siblings(Siblings.NOTHING, List.of(), List.of());
-            history.checkEnd(
-                    key,
+            Siblings held =
                     copies(key).getFirst() instanceof Reply.Found(Cell cell)
                             ? Siblings.of(cell)
-                            : nothing);
+                            : Siblings.NONE;
+            if (inFolders == null) {
+                history.checkEnd(key, held);
+            } else {
+                history.check(key, held);
+                history.checkNothingLost(key, Siblings.of(inFolders.getOrDefault(key, held)));
+            }
         }
     }
 

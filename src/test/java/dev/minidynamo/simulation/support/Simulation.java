@@ -120,7 +120,7 @@ public final class Simulation {
 
     private void runPhases() {
         cluster.nodes.forEach(SimNode::boot);
-        new FolderOperator(cluster, injector).start();
+        new FolderOperator(cluster, injector, monitor.erasedValues()::movedAway).start();
         new HealthChecker(cluster).start();
         runFor(200);
         for (PlanStep step : plan.steps()) {

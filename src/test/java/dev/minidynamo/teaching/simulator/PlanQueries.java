@@ -84,8 +84,15 @@ public final class PlanQueries {
                                 Collectors.groupingBy(
                                         PlanStep.Fault::atMillis, Collectors.counting()));
         return lostFolders(plan) >= plan.spec().w()
+                || mayMislead(plan)
                 || (SNAPSHOTS.stream().anyMatch(kind -> has(plan, kind))
                         && killedAt.containsValue((long) plan.spec().nodes()));
+    }
+
+    /** Whether healthy nodes may believe a fork: it has half of the members, or nodes join. */
+    public static boolean mayMislead(SimulationPlan plan) {
+        long forked = faults(plan).filter(fault -> fault.kind() == FaultKind.FORKED_FOLDER).count();
+        return forked > 0 && (plan.spec().spares() > 0 || 2 * forked >= plan.spec().nodes());
     }
 
     /** Whether P3 has the request served. */

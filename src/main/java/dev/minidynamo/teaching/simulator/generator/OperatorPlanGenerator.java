@@ -35,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Generates the plans in which an operator acts. The operator chooses any N, R and W, starts nodes
@@ -53,6 +54,9 @@ public final class OperatorPlanGenerator {
 
     /** The time by which nodes that start together have met, and have taken some writes. */
     private static final long SETTLED_MILLIS = 4_000;
+
+    /** Long enough for a copy of the cluster to start, delete a key, and remove its tombstone. */
+    private static final long FORK_MILLIS = SimNodeOptions.GRACE_MILLIS + 16_000;
 
     private enum Action {
         /** Starts a new cluster. */
@@ -84,7 +88,11 @@ public final class OperatorPlanGenerator {
         /** Stops all nodes, and for a while starts only some, with a file that lists only them. */
         SHRINK_FILE_AFTER_STOP,
         /** Deletes the folder of a running node. */
-        DELETE_FOLDER
+        DELETE_FOLDER,
+        /** Restores half of the nodes or more from one such copy, so that the others believe it. */
+        RESTORE_MOST_FROM_FORK,
+        /** Restores a node from such a copy just before, during or after a join. */
+        RESTORE_FROM_FORK_DURING_JOIN
     }
 
     private final SimRandom random;
@@ -117,11 +125,18 @@ public final class OperatorPlanGenerator {
         boolean habit = (seed - FIRST_SEED) / Action.values().length % 3 == 2;
         SimClusterSpec spec =
                 habit
-                        ? generator.generate(Habit.values()[(int) (seed % Habit.values().length)])
+                        ? generator.generate(habitOf(seed))
                         : generator.generate(
                                 Action.values()[(int) (seed % Action.values().length)]);
         generator.steps.sort(Comparator.comparingLong(PlanStep::atMillis));
         return new SimulationPlan(seed, spec, generator.steps);
+    }
+
+    /** The seeds with habits take them in turn. */
+    private static Habit habitOf(long seed) {
+        int round = Action.values().length;
+        long earlier = (seed - FIRST_SEED) / (3L * round) * round + seed % round;
+        return Habit.values()[(int) (earlier % Habit.values().length)];
     }
 
     private SimClusterSpec generate(Action action) {
@@ -143,6 +158,8 @@ public final class OperatorPlanGenerator {
             case COPY_BACKUP_OVER -> restoreLate(BACKUP_COPIED_OVER, 1_000);
             case SHRINK_FILE_AFTER_STOP -> shrinkFileAfterStop();
             case DELETE_FOLDER -> deleteFolder();
+            case RESTORE_MOST_FROM_FORK -> restoreMostFromFork();
+            case RESTORE_FROM_FORK_DURING_JOIN -> restoreFromForkDuringJoin();
         };
     }
 
@@ -331,6 +348,53 @@ public final class OperatorPlanGenerator {
         }
         strictHolds &= w > 1;
         return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    private SimClusterSpec restoreMostFromFork() {
+        int half = (nodes + 1) / 2;
+        int first = random.nextInt(nodes);
+        int[] restored =
+                IntStream.range(first, first + half + random.nextInt(nodes - half))
+                        .map(node -> node % nodes)
+                        .toArray();
+        long at = restoreFromFork(restored);
+        if (random.nextInt(2) == 0) {
+            restartAll(at - 1);
+        }
+        return finishFork(at);
+    }
+
+    private SimClusterSpec restoreFromForkDuringJoin() {
+        int first = Math.max(n, 3);
+        spares = 1 + random.nextInt(2);
+        nodes = first + spares;
+        if (random.nextInt(2) == 0) {
+            sizes = SimClusterSpec.Sizes.TIGHT; // Copying takes many seconds.
+        }
+        long at = restoreFromFork(random.nextInt(first));
+        long joinMillis = at - 4_000 + random.nextInt(6_000);
+        long all = (1L << nodes) - 1;
+        steps.add(
+                random.nextInt(2) == 0
+                        ? new PlanStep.Members(joinMillis, all)
+                        : new PlanStep.NewRing(joinMillis, all, 0));
+        return finishFork(at);
+    }
+
+    /** Gives nodes the folders of one copy, which has removed a tombstone; returns the time. */
+    private long restoreFromFork(int... restored) {
+        long at = SETTLED_MILLIS + FORK_MILLIS + random.nextInt(MAX_DELAY_MILLIS);
+        int deletes = 2 + random.nextInt(2);
+        for (int node : restored) {
+            fault(SETTLED_MILLIS, FORKED_FOLDER, node, 0, at - SETTLED_MILLIS, deletes);
+        }
+        strictHolds = false;
+        return at;
+    }
+
+    /** The first requests end long before the fork's removal, and the fork lacks most of them. */
+    private SimClusterSpec finishFork(long atMillis) {
+        return finish(atMillis + 8_000, atMillis + MAX_DELAY_MILLIS);
     }
 
     /** The file lacks N nodes, and so may lack all owners of a key. */
