@@ -1,13 +1,23 @@
 package dev.minidynamo.system.deployment;
 
+import static dev.minidynamo.system.deployment.FolderCommands.removalKnownTo;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.storage.CellRecord;
+import dev.minidynamo.store.storage.SetAsideFolder;
+import dev.minidynamo.store.storage.wal.StandaloneSegment;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.KeysWrittenOnce;
+import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
@@ -18,11 +28,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -242,16 +253,106 @@ class UpgradeIT {
         }
     }
 
-    /** Reads the second number of the file {@code kv/horizon}. */
-    private static long removalKnownTo(RealCluster cluster, String node) {
-        try {
-            return ByteBuffer.wrap(
-                            Files.readAllBytes(
-                                    cluster.folder().resolve("data/" + node + "/kv/horizon")))
-                    .getLong(18);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** n1 is new. The two others read its horizon in messages, and then n2 in its own folder. */
+    @Test
+    void nodesOfTheEighthReleaseAcceptTheHorizonOfABackupAndValuesSetAside() throws Exception {
+        Path released = ReleasedJar.EIGHTH.get();
+        try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
+            write(cluster, "n2", "plain?w=3", "before");
+            FolderCommands.backUp(cluster);
+            write(cluster, "n2", "plain?w=3", "after");
+            cluster.kill("n1");
+            ManualCommands.type(cluster.folder(), "mv data/n1 n1.old && cp -r backup/n1 data/n1");
+            setAsideOneValue(cluster, "n1");
+            cluster.upgrade("n1");
+            allThreeAnswer(cluster, "after");
+            assertThat(removalKnownTo(cluster, "n1")).isEqualTo(Horizon.LOST.removed());
+            assertThat(cluster.json("n1", "/debug/persist").path("set_aside_values").asInt())
+                    .isOne();
+            command(cluster, released, "status", "--url=" + cluster.url("n1"));
+            command(cluster, RealProcess.jar(), "status", "--url=" + cluster.url("n2"));
+
+            cluster.kill("n2");
+            ManualCommands.type(cluster.folder(), "cp data/n1/kv/horizon data/n2/kv");
+            setAsideOneValue(cluster, "n2");
+            write(cluster, "n1", "plain", "without n2");
+            cluster.restart("n2");
+            allThreeAnswer(cluster, "without n2");
+            assertThat(removalKnownTo(cluster, "n2")).isEqualTo(Horizon.LOST.removed());
+            assertThat(cluster.folder().resolve("data/n2/set-aside")).isNotEmptyDirectory();
+
+            // A removal needs the consent of all, and is refused to a node without a horizon.
+            cluster.await(
+                    "all have agreed on a horizon",
+                    Duration.ofMinutes(3),
+                    () ->
+                            cluster.ids().stream()
+                                    .allMatch(node -> removalKnownTo(cluster, node) > 0));
+            allThreeAnswer(cluster, "without n2");
         }
+    }
+
+    private static void setAsideOneValue(RealCluster cluster, String node) throws IOException {
+        Cell cell =
+                new Cell.Live(
+                        new Version(1, new NodeId(node), 1), new byte[1], "text/plain", Cell.NEVER);
+        try (FileDisk disk = FileDisk.open(cluster.folder().resolve("data").resolve(node))) {
+            StandaloneSegment.write(
+                    disk, SetAsideFolder.NAME, List.of(CellRecord.encode(Key.utf8("old"), cell)));
+        }
+    }
+
+    private static void allThreeAnswer(RealCluster cluster, String value) {
+        for (String node : cluster.ids()) {
+            String url = cluster.url(node) + "/kv/plain?mode=strict&r=3";
+            cluster.await(
+                    "all answer through " + node,
+                    () -> cluster.send("GET", url, null).body().equals(value));
+            write(cluster, node, "other?mode=strict&w=3", node);
+        }
+    }
+
+    /** The folders of a release give the lines that its cluster gives; n1 has hints for n3. */
+    @ParameterizedTest
+    @EnumSource(ReleasedJar.class)
+    void theFoldersOfEachReleaseAreExported(ReleasedJar release) throws Exception {
+        ClusterPlan plan = RealCluster.of(3).jar(release.get());
+        try (RealCluster cluster =
+                (release == ReleasedJar.FIRST ? plan.withoutSiblings() : plan).start()) {
+            write(cluster, "n1", "cart/ann?w=3", "milk");
+            write(cluster, "n2", "cart/ann?w=3", "bread");
+            write(cluster, "n1", "deleted?w=3", "v");
+            write(cluster, "n1", "typed?w=3&ttl=3600", "v", "Content-Type", "text/x-test");
+            cluster.kill("n3");
+            cluster.awaitDown("n1", "n3");
+            write(cluster, "n1", "missed", "v");
+            assertThat(cluster.send("DELETE", cluster.url("n1") + "/kv/deleted", null).statusCode())
+                    .isEqualTo(204);
+            cluster.await("the hints are kept", () -> cluster.metric(HINTS) >= 2);
+            String live =
+                    command(cluster, RealProcess.jar(), "export", "--url=" + cluster.url("n1"));
+            cluster.ids().forEach(cluster::kill);
+            Path data = cluster.folder().resolve("data");
+
+            String folders = command(cluster, RealProcess.jar(), "export", "--data-dir=" + data);
+            assertThat(withoutExpiry(folders)).isEqualTo(withoutExpiry(live)).hasLineCount(3);
+            assertThat(folders).containsOnlyOnce("expiresAtMillis");
+
+            // Only the hints are left of what n3 has missed.
+            ManualCommands.type(data, "cp -r n1/hints n3");
+            assertThat(
+                            command(
+                                    cluster,
+                                    RealProcess.jar(),
+                                    "export",
+                                    "--data-dir=" + data.resolve("n3")))
+                    .isEqualTo(folders);
+        }
+    }
+
+    /** Older nodes tell a client only the remaining seconds, and the first two nothing. */
+    private static String withoutExpiry(String lines) {
+        return lines.replaceAll(",\"expiresAtMillis\":\\d+", "");
     }
 
     private static void workTogether(Path released) throws IOException {
