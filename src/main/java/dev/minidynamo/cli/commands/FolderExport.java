@@ -42,7 +42,7 @@ final class FolderExport implements AutoCloseable {
     /** The number of keys with a value that only a folder of set-aside values has. */
     private long onlySetAside;
 
-    /** The number of keys with a value that is set aside, and hidden by a later delete. */
+    /** The number of keys with a value that is set aside, and hidden by a delete or in a cart. */
     private long hidden;
 
     /**
@@ -88,7 +88,10 @@ final class FolderExport implements AutoCloseable {
         if (setAside == null || setAside.isDeadAt(nowMillis)) {
             return;
         }
-        if (!exported) {
+        boolean hiddenInCart =
+                setAside instanceof Siblings cart
+                        && !Siblings.of(found.cell()).values().containsAll(cart.aliveAt(nowMillis));
+        if (!exported || hiddenInCart) {
             hidden++;
         } else if (found.kept() == null || !CellMerge.includes(found.kept(), setAside)) {
             onlySetAside++;
@@ -169,9 +172,9 @@ final class FolderExport implements AutoCloseable {
         }
         if (hidden > 0) {
             notes.add(
-                    "keys left out, because a later delete hides the value that was set aside: "
+                    "keys with a set-aside value that a later delete, or write of a cart, hides: "
                             + hidden
-                            + ". To get them, give only the folders set-aside.");
+                            + ". To get these values, give only the folders set-aside.");
         }
         return notes;
     }

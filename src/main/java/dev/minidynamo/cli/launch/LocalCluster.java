@@ -192,7 +192,7 @@ final class LocalCluster implements NewNodePlanner {
         try {
             folders.clear(name);
         } catch (IOException e) {
-            throw new ControlException(folders.of(name) + " could not be cleared:  " + e, e);
+            throw new ControlException(folders.of(name) + " could not be cleared: " + e, e);
         }
         HostPort address = HostPort.nextFreeAfter(members.nodes());
         if (address == null) {

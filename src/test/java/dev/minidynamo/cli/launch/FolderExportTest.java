@@ -6,6 +6,7 @@ import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.teaching.simulator.FolderCopy;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
 class FolderExportTest extends CommandLineFixture {
 
     private static final String CART =
-            "{\"key\":\"cart/ann\",\"values\":[{\"value\":\"milk\"},{\"value\":\"tea\"}]}\n";
+            "{\"key\":\"cart/ann\",\"values\":[{\"value\":\"milk\"},{\"value\":\"tea\"}]}\n"
+                    + "{\"key\":\"cart/bob\",\"value\":\"h\"}\n";
     private static final String HINTED = "{\"key\":\"hinted\",\"value\":\"h\"}\n";
     private static final String KEPT = "{\"key\":\"kept\",\"value\":\"new\"}\n";
     private static final String LOST = "{\"key\":\"lost\",\"value\":\"aside\"}\n";
@@ -62,6 +64,9 @@ class FolderExportTest extends CommandLineFixture {
                         Cell.NEVER);
         Cell expired =
                 new Cell.Live(new Version(1, n1.id, 1), bytes("x"), Cell.DEFAULT_CONTENT_TYPE, 5);
+        Siblings replacedCart =
+                new Siblings(Siblings.NOTHING, List.of(old.version()), List.of((Cell.Live) old));
+        n1.node().store().apply(Key.utf8("cart/bob"), hint, _ -> {});
         n1.node().hints().setPaused(true);
         n1.node().hints().store(script.node(1).id, Key.utf8("hinted"), hint, _ -> {});
         n1.node()
@@ -69,6 +74,7 @@ class FolderExportTest extends CommandLineFixture {
                 .setAside()
                 .add(
                         List.of(
+                                new KeyCell(Key.utf8("cart/bob"), replacedCart),
                                 new KeyCell(Key.utf8("deleted"), old),
                                 new KeyCell(Key.utf8("expired"), expired),
                                 new KeyCell(Key.utf8("kept"), old),
@@ -141,7 +147,7 @@ class FolderExportTest extends CommandLineFixture {
         assertThat(err.toString())
                 .contains("folders read: " + data.resolve("n1") + ", ")
                 .contains("keys whose value was set aside: 1.")
-                .contains("a later delete hides the value that was set aside: 1.")
+                .contains("a later delete, or write of a cart, hides: 2.")
                 .doesNotContain("copies");
 
         assertThat(export(dir(""), "--prefix=ke")).isZero();
@@ -154,7 +160,7 @@ class FolderExportTest extends CommandLineFixture {
             assertThat(export("--partial", dir("n1/set-aside"))).isZero();
         }
 
-        assertThat(lines().lines()).hasSize(3).allMatch(line -> line.contains("aside"));
+        assertThat(lines().lines()).hasSize(4).allMatch(line -> line.contains("aside"));
         assertThat(lines()).contains("deleted");
     }
 

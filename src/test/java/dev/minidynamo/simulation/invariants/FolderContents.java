@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.storage.OfflineFolder;
 import dev.minidynamo.store.storage.OfflineFolderReader;
 import dev.minidynamo.teaching.simulator.SimDisk;
@@ -12,7 +13,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What {@code export --data-dir} finds in simulated folders. */
 public final class FolderContents {
@@ -29,6 +33,32 @@ public final class FolderContents {
 
     /** Returns the merged cell of each key. */
     public static Map<Key, Cell> of(List<SimDisk> disks) {
+        Map<Key, Cell> cells = new TreeMap<>();
+        read(disks, found -> cells.put(found.key(), found.cell()));
+        return cells;
+    }
+
+    /**
+     * Returns the values of each cart in any folder, or set aside in it. A merge would hide some of
+     * them, because a shortened version vector covers even the writes that its cluster had lost.
+     */
+    public static Map<Key, List<Cell.Live>> unmerged(List<SimDisk> disks) {
+        Map<Key, List<Cell.Live>> values = new TreeMap<>();
+        for (SimDisk disk : disks) {
+            read(
+                    List.of(disk),
+                    found ->
+                            Stream.of(found.kept(), found.setAside())
+                                    .filter(Objects::nonNull)
+                                    .forEach(cell ->
+                                            values.computeIfAbsent(
+                                                            found.key(), _ -> new ArrayList<>())
+                                                    .addAll(Siblings.of(cell).values())));
+        }
+        return values;
+    }
+
+    private static void read(List<SimDisk> disks, Consumer<OfflineFolderReader.Found> output) {
         List<OfflineFolder> folders = new ArrayList<>();
         for (SimDisk disk : disks) {
             try {
@@ -37,11 +67,9 @@ public final class FolderContents {
                 throw new UncheckedIOException(e);
             }
         }
-        Map<Key, Cell> cells = new TreeMap<>();
         try (OfflineFolderReader reader =
                 new OfflineFolderReader(folders, new byte[0], MAX_KEY_BYTES, _ -> {})) {
-            reader.forEach(found -> cells.put(found.key(), found.cell()));
+            reader.forEach(output);
         }
-        return cells;
     }
 }

@@ -6,6 +6,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -47,6 +48,9 @@ public final class InvariantMonitor implements SimClusterListener {
     /** Whether a healthy node has believed a fork. Only I14 then says what must be left. */
     private boolean misled;
 
+    /** Whether a fork's folder has consented to a removal of which it does not know the end. */
+    private boolean forkIsDisguised;
+
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
         this.versions = new VersionContentChecker(cluster);
@@ -64,6 +68,11 @@ public final class InvariantMonitor implements SimClusterListener {
 
     public ErasedValueChecker erasedValues() {
         return erasedValues;
+    }
+
+    /** Whether the old values of a fork may pass for current ones (P7). */
+    boolean forkMayPass() {
+        return mayBeMisled || forkIsDisguised;
     }
 
     boolean isMisled() {
@@ -231,6 +240,11 @@ public final class InvariantMonitor implements SimClusterListener {
 
     @Override
     public void opened(SimNode node, Node assembled) {
+        Horizon horizon = assembled.store().horizon().own();
+        forkIsDisguised |=
+                isLost(node)
+                        && PlanQueries.has(cluster.plan, FaultKind.FORKED_FOLDER, node)
+                        && horizon.consented() > Math.max(0, horizon.removed());
         stores.opened(node, assembled);
         unsynced().opened(node, assembled);
         lostWrites.opened(node, assembled);

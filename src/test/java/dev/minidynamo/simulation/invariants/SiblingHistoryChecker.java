@@ -371,12 +371,13 @@ public final class SiblingHistoryChecker {
                     "S2",
                     () -> key + " has " + held + " again after " + write);
         }
-        checkNothingLost(key, held);
+        checkNothingLost(key, held.values());
     }
 
     /** S1 of what is left of a key in the end. */
-    public void checkNothingLost(Key key, Siblings held) {
-        Set<Integer> found = numbers(held);
+    public void checkNothingLost(Key key, List<Cell.Live> left) {
+        Set<Integer> found =
+                left.stream().map(SiblingHistoryChecker::number).collect(Collectors.toSet());
         Set<Integer> seen = new HashSet<>();
         for (Write write : writes.values()) {
             if (write.key.equals(key) && !write.neverTookPlace()) {

@@ -243,7 +243,7 @@ final class StoreHistoryChecker {
             return;
         }
         Version deleted = monitor.heldByAll().deleted(node.ring(), key);
-        if (deleted != null && !tombstone && !destroyed.get(node.index)) {
+        if (deleted != null && !tombstone && !destroyed.get(node.index) && !monitor.forkMayPass()) {
             InvariantViolation.check(
                     version.isNewerThan(deleted),
                     "I5",

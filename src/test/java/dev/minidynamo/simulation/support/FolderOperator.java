@@ -75,7 +75,7 @@ final class FolderOperator {
      * A node that has believed a fork while it caught up refuses older values until it restarts.
      */
     private boolean isStuckOnAFork(SimNode node) {
-        if (node.node() == null || !refusesFollowers(node)) {
+        if (node.node() == null || !PlanQueries.mayMislead(cluster.plan)) {
             return false;
         }
         PurgeHorizon horizon = node.node().store().horizon();

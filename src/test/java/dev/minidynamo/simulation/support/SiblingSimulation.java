@@ -194,7 +194,8 @@ public final class SiblingSimulation {
     private void check() {
         List<SimDisk> disks = new ArrayList<>(movedAway);
         cluster.nodes.forEach(node -> disks.add(node.disk()));
-        Map<Key, Cell> inFolders = PlanQueries.mayMislead(plan) ? FolderContents.of(disks) : null;
+        Map<Key, List<Cell.Live>> inFolders =
+                PlanQueries.mayMislead(plan) ? FolderContents.unmerged(disks) : null;
         for (Key key : keys()) {
             Siblings held =
                     copies(key).getFirst() instanceof Reply.Found(Cell cell)
@@ -204,7 +205,7 @@ public final class SiblingSimulation {
                 history.checkEnd(key, held);
             } else {
                 history.check(key, held);
-                history.checkNothingLost(key, Siblings.of(inFolders.getOrDefault(key, held)));
+                history.checkNothingLost(key, inFolders.getOrDefault(key, List.of()));
             }
         }
     }
