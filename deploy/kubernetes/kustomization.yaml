@@ -9,7 +9,7 @@ images:
     newName: mini-dynamo
     newTag: latest # give each image a new tag, or `kubectl apply` replaces no pod
 # The number of nodes. Change it only here: `kubectl scale` would last until the next `kubectl apply`, which would then stop
-# nodes that have not handed over their data. Before you lower it, let the last nodes leave the ring (docs/operating.md).
+# nodes that have not handed over their data. Before you lower it, let the last nodes leave the ring (../README.md).
 replicas:
   - name: dynamo
     count: 3

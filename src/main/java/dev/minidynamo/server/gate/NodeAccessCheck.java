@@ -25,8 +25,7 @@ import java.util.regex.Pattern;
  *
  * <p>Paths contain keys only under {@code /kv} and {@code /debug/explain}. All other paths must
  * have the same route before and after they are decoded, so that the route checked here is the one
- * served later. Spring Security is not used because it refuses valid keys and would double the cost
- * of a request.
+ * served later. Spring Security is not used because it refuses valid keys.
  */
 final class NodeAccessCheck {
     private static final String EXPLAIN_PATH = "/debug/explain/";
@@ -114,8 +113,8 @@ final class NodeAccessCheck {
             throw new ProblemException(
                     403,
                     ("the host name %s in the Host header is not allowed; use localhost, an IP"
-                         + " address or a host in nodes.json, or add the name with --hosts or"
-                         + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
+                                    + " address or a host in nodes.json, or add the name with --hosts or"
+                                    + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
                             .formatted(ProblemException.excerpt(host)));
         }
     }

@@ -22,6 +22,13 @@ import java.util.function.Predicate;
  * <p>Example for the reason, with N=3: R=W=2 becomes R=1 and W=3. n1 and n2 have stored a write,
  * and n3 has the new file. If n3 read with R=1 at once, it could miss the write. So only sloppy
  * requests follow the file at once ({@link RingGossip#sloppyConfig}).
+ *
+ * <p>If the previous change is unfinished, members that the file lacks are removed first, and new
+ * ones wait until it has ended. A removed member returns only with a new folder, unless no
+ * tombstone was removed meanwhile. A node that the file does not list takes the file's settings
+ * from the member that its {@code --join} names; in a cluster that one command starts, it gets a
+ * port after those of the listed nodes. That command does not start with a refused file while the
+ * missing nodes have their folders.
  */
 public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
 

@@ -35,7 +35,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A whole cluster with mutual TLS, set up by the very commands and settings of docs/operating.md.
+ * A whole cluster with mutual TLS, set up by the very commands and settings of deploy/README.md.
  */
 @Tag("thorough")
 class TlsIT {
@@ -53,7 +53,11 @@ class TlsIT {
     static void start() throws Exception {
         folder = RealFolder.create();
         Path tls = folder.path().resolve("tls");
-        shell(ManualCommands.block("sh tls"));
+        shell(
+                ManualCommands.block("sh tls")
+                        .replace(
+                                "deploy/tls.sh",
+                                "'" + Path.of("deploy/tls.sh").toAbsolutePath() + "'"));
         folder.write(
                 "application.yaml",
                 ManualCommands.block("yaml tls")

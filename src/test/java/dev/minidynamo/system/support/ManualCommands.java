@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code docs/operating.md} tells an operator to type. */
+/** What {@code docs/operating.md} and {@code deploy/README.md} tell an operator to type. */
 public final class ManualCommands {
 
     private ManualCommands() {}
@@ -21,7 +21,9 @@ public final class ManualCommands {
     public static String block(String mark) throws IOException {
         Matcher block =
                 Pattern.compile("(?s)```" + mark + "\n(.*?)```")
-                        .matcher(Files.readString(Path.of("docs/operating.md")));
+                        .matcher(
+                                Files.readString(Path.of("docs/operating.md"))
+                                        + Files.readString(Path.of("deploy/README.md")));
         assertThat(block.find()).as(mark).isTrue();
         return block.group(1);
     }
