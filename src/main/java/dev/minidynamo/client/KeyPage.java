@@ -14,6 +14,11 @@ import java.util.List;
  */
 public record KeyPage(List<Entry> keys, @Nullable String cursor) {
 
+    /** Loads the classes that reading a page needs, which takes half a second in a new process. */
+    public static void prepareReading() {
+        var _ = JsonMapping.MAPPER.readerFor(KeyPage.class);
+    }
+
     /**
      * One key, as text for display and percent-encoded for requests. With {@code values=true}, it
      * also has the fields of {@link ValueFields}.

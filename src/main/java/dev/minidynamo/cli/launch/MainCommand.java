@@ -11,6 +11,7 @@ import dev.minidynamo.cli.commands.NodesCommand;
 import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
+import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.dashboard.process.NonBlockingStdout;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -51,8 +52,8 @@ import java.util.stream.Stream;
         footer = {
             "",
             "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
-                + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
-                + " and the environment over the file."
+                    + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
+                    + " and the environment over the file."
         },
         subcommands = {
             AgentCommand.class,
@@ -99,6 +100,12 @@ public final class MainCommand extends AbstractServerCommand {
         }
     }
 
+    /** Whether the command moves many keys, and so competes for the processor with local nodes. */
+    private static boolean mostlyWaitsForNodes(String... args) {
+        return args[0].matches("import|export|list")
+                && Stream.of(args).noneMatch(arg -> arg.startsWith("--data-dir"));
+    }
+
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     private static int execute(Class<?> dashboard, String... args) {
         if (UnpackedProgramLoader.startsServer(args)) {
@@ -112,6 +119,10 @@ public final class MainCommand extends AbstractServerCommand {
             if (Stream.of(args).noneMatch(NEEDS_OPTIMISING_COMPILER.asMatchPredicate())) {
                 OptimisingCompilerSwitch.disable();
             }
+        } else if (mostlyWaitsForNodes(args)) {
+            // The second core prepares JSON, while this thread reads the command line.
+            Thread.ofPlatform().daemon().start(KeyPage::prepareReading);
+            OptimisingCompilerSwitch.disable();
         }
         try {
             return commandLine(dashboard)

@@ -10,8 +10,8 @@ import javax.management.ObjectName;
 
 /**
  * Java's optimising compiler. In a dashboard or agent it would take a third of the processor time
- * of the start, while the nodes need that time too. Users start these processes with {@code java
- * -jar}, so no option can switch it off.
+ * of the start, while the nodes need that time too. In an import or export it would take half.
+ * Users start these processes with {@code java -jar}, so no option can switch it off.
  */
 final class OptimisingCompilerSwitch {
 

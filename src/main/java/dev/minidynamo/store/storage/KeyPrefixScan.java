@@ -19,9 +19,9 @@ import java.util.function.Consumer;
  * a value. The entry of a key is the newest one in these logs, even if that is a delete. Works in
  * steps that do not block the event loop.
  *
- * <p>The index is not in key order, so each page goes through all entries. The scan collects twice
- * the keys of a page, sorts them, and keeps the first half. From then on, one comparison with the
- * first key that was left out excludes most entries.
+ * <p>The index is not in key order, so each page goes through all entries. The scan collects some
+ * more keys than it needs, sorts them, and keeps the first ones. From then on, one comparison with
+ * the first key that was left out excludes most entries.
  */
 final class KeyPrefixScan {
 
@@ -35,6 +35,9 @@ final class KeyPrefixScan {
     private final List<KeyIndex> indexes;
     private final Request.Scan request;
     private final long nowMillis;
+    private final long entries;
+
+    private long entriesSeen;
     private List<Reply.PageEntry> collected = new ArrayList<>();
     private int keyBytes;
 
@@ -47,6 +50,7 @@ final class KeyPrefixScan {
         this.indexes = indexes;
         this.request = request;
         this.nowMillis = nowMillis;
+        this.entries = indexes.stream().mapToLong(index -> index.entries).sum();
     }
 
     /**
@@ -63,7 +67,7 @@ final class KeyPrefixScan {
         }
         int next = leaf;
         if (next == KeyIndex.LEAVES) {
-            cutToPage();
+            cutTo(request.limit());
             done.accept(new Reply.Page(collected, firstLeftOut != null));
         } else {
             scheduler.execute(() -> run(next, done));
@@ -80,6 +84,7 @@ final class KeyPrefixScan {
 
     /** Collects the entries of a bucket that may be on the page; returns the bucket's size. */
     private int scan(IndexBucket bucket) {
+        entriesSeen += bucket.count;
         for (int i = 0; i < bucket.count; i++) {
             Slot slot = new Slot(bucket, i);
             if (isInPage(slot) && !slot.tombstone() && slot.deadSinceMillis() > nowMillis) {
@@ -99,9 +104,20 @@ final class KeyPrefixScan {
     private void collect(Key key) {
         collected.add(newestEntry(key));
         keyBytes += key.bytes().length;
-        if (collected.size() / 2 > request.limit() || keyBytes > 2 * MAX_KEY_BYTES) {
-            cutToPage();
+        int needed = neededSoFar();
+        if (collected.size() > needed + needed / 2 || keyBytes > 2 * MAX_KEY_BYTES) {
+            cutTo(needed);
         }
+    }
+
+    /**
+     * Returns how many of the keys so far may be on the page. The entries come in the order of
+     * their hashes, so a tenth of them has about a tenth of the page. The margin is eight standard
+     * deviations; beyond it, the page would only end early.
+     */
+    private int neededSoFar() {
+        long expected = request.limit() * entriesSeen / Math.max(1, entries);
+        return (int) Math.min(request.limit(), expected + expected / 5 + 100);
     }
 
     private Reply.PageEntry newestEntry(Key key) {
@@ -119,7 +135,7 @@ final class KeyPrefixScan {
     }
 
     /** Keeps the smallest keys that fit into a page, each of them once. */
-    private void cutToPage() {
+    private void cutTo(int limit) {
         collected.sort(Comparator.comparing(Reply.PageEntry::key));
         List<Reply.PageEntry> page = new ArrayList<>();
         keyBytes = 0;
@@ -128,7 +144,7 @@ final class KeyPrefixScan {
             if (!page.isEmpty() && page.getLast().key().equals(key)) {
                 continue;
             }
-            if (page.size() >= request.limit() || keyBytes + key.bytes().length > MAX_KEY_BYTES) {
+            if (page.size() >= limit || keyBytes + key.bytes().length > MAX_KEY_BYTES) {
                 firstLeftOut = key;
                 break;
             }

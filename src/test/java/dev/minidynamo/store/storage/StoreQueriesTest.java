@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** What a store tells of its entries: pages of keys, cells by token, hashes, and what is dead. */
 class StoreQueriesTest {
@@ -50,6 +51,20 @@ class StoreQueriesTest {
         assertThat(first.more()).isTrue();
         assertThat(second.entries()).hasSize(3);
         assertThat(second.more()).isFalse();
+    }
+
+    @Test
+    void aLongPageOfManyKeysIsFull() {
+        fixture.fill(20_000, 1);
+
+        assertThat(scan(null, 2_000).entries())
+                .extracting(entry -> entry.key().toString())
+                .isEqualTo(
+                        IntStream.range(0, 20_000)
+                                .mapToObj(i -> "k" + i)
+                                .sorted()
+                                .limit(2_000)
+                                .toList());
     }
 
     @Test
