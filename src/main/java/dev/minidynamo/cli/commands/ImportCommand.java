@@ -141,8 +141,8 @@ public final class ImportCommand extends AbstractClientCommand {
         if (keyField == null && !opened.isExport()) {
             throw new CommandException(
                     ("%s is no export, whose lines look like {\"key\":\"a\",\"value\":\"1\"}, but"
-                                    + " %s. It has the %ss %s. To store each record under one of them, type:"
-                                    + " import --key=%s%s")
+                         + " %s. It has the %ss %s. To store each record under one of them, type:"
+                         + " import --key=%s%s")
                             .formatted(
                                     fileName(),
                                     opened.description(),

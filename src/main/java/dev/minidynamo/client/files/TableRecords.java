@@ -70,7 +70,7 @@ final class TableRecords implements RecordReader {
                 && TableRows.filled(row.subList(names.size(), row.size())) > 0) {
             throw new InvalidInputException(
                     ("the row has %d cells, and the header has %d. A cell that contains %s needs"
-                                    + " quotes; if the file has another separator, name it with --separator.")
+                         + " quotes; if the file has another separator, name it with --separator.")
                             .formatted(row.size(), names.size(), layout.separatorName()));
         }
         Map<String, String> fields = new LinkedHashMap<>();

@@ -113,8 +113,8 @@ final class NodeAccessCheck {
             throw new ProblemException(
                     403,
                     ("the host name %s in the Host header is not allowed; use localhost, an IP"
-                                    + " address or a host in nodes.json, or add the name with --hosts or"
-                                    + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
+                         + " address or a host in nodes.json, or add the name with --hosts or"
+                         + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
                             .formatted(ProblemException.excerpt(host)));
         }
     }
