@@ -112,12 +112,12 @@ class KeysJobController {
     @PostMapping("/keys/upload")
     @ResponseBody
     Uploaded upload(
-            @RequestParam Part file,
+            @RequestParam(required = false) @Nullable Part file,
             @RequestParam(defaultValue = "") String upload,
             @RequestParam(defaultValue = "0") long offset)
             throws IOException {
         Body part = KeysPageFrame.chosen(file);
-        if (part == null) {
+        if (file == null || part == null) {
             throw new KeysException("The file is missing.");
         }
         Upload kept =
