@@ -6,7 +6,7 @@ import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
 
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -119,9 +118,15 @@ public class Uploads {
     private final long maxFileBytes;
     private final SequencedMap<String, Upload> files = new LinkedHashMap<>();
 
+    /**
+     * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
+     */
     @Autowired
-    Uploads() {
+    Uploads(TaskScheduler timer) {
         this(MAX_FILE_BYTES);
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        () -> dropOld(System.nanoTime()), Duration.ofMinutes(1));
     }
 
     /** All files together may be twice as large as one. */
@@ -197,10 +202,9 @@ public class Uploads {
         }
     }
 
-    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
-    synchronized void dropOld() {
+    synchronized void dropOld(long nowNanos) {
         for (Upload upload : List.copyOf(files.values())) {
-            if (System.nanoTime() - upload.createdNanos > KEPT.toNanos()) {
+            if (nowNanos - upload.createdNanos > KEPT.toNanos()) {
                 drop(upload.id);
             }
         }

@@ -50,6 +50,16 @@ class UploadsAndJobsTest {
                 .allMatch(id -> uploads.get(id).size() == text.length());
     }
 
+    @Test
+    void aFileIsKeptForAnHour() {
+        String id = add("0");
+
+        uploads.dropOld(System.nanoTime() + Duration.ofMinutes(59).toNanos());
+        assertThat(uploads.get(id).size()).isOne();
+        uploads.dropOld(System.nanoTime() + Duration.ofMinutes(61).toNanos());
+        assertThatThrownBy(() -> uploads.get(id)).isInstanceOf(KeysException.class);
+    }
+
     private KeyJob start(String id, CompletableFuture<KeyJob.Result> end) {
         return jobs.start(id, id, KeysAddress.ALL_KEYS, _ -> end::join);
     }
