@@ -38,7 +38,7 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
         AS_IT_IS,
         /** One line without blanks, which is shown indented. */
         COMPACT,
-        /** The same, but with a blank after each comma and colon. */
+        /** One line with a blank after each comma and colon, which is shown indented. */
         SPACED
     }
 

@@ -91,7 +91,7 @@ final class BigScreenClaims {
         look();
         String page = page();
         String outcome = last(page, "<p class=\"outcome\">(.*?)</p>");
-        unchecked = last(page, "<p class=\"why\">(.*?)</p>");
+        unchecked = last(page, "<p class=\"why\"[^>]*>(.*?)</p>");
         history.add(
                 "%s %s %s %s through %s: %s: %s"
                         .formatted(mode, operation, key, value, node, outcome, unchecked));
