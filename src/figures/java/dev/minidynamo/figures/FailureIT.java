@@ -90,7 +90,7 @@ class FailureIT {
             report(
                     "idle n1: %.3f cores without hints, %.3f with them",
                     idleBefore, idleCores(cluster));
-            assertThat(cluster.json("n1", "/debug/hints").at("/targets/0/overflowed").asLong())
+            assertThat(cluster.json("n1", "/debug/hints").at("/per_target/0/overflowed").asLong())
                     .isPositive();
             assertThat(whole / dead).isGreaterThan(0.7);
         }
