@@ -207,6 +207,7 @@ class KeyFoldersIT {
             seen(page.locator("#key .message")).hasText("Saved.");
 
             page.locator("#new-key").click();
+            seen(page.locator("#key-name")).isFocused();
             page.locator("#key-name").fill("split/new");
             page.locator("#save").click();
             seen(page.locator("#key .message")).containsText(question);

@@ -328,6 +328,7 @@ class KeysPageIT {
         seen(page.locator("#key h2")).hasText("new/text␣");
 
         page.locator("#new-key").click();
+        seen(page.locator("#key-name")).isFocused();
         page.locator("#key-name").fill("twin");
         save("This key already has a value.");
 
