@@ -58,14 +58,14 @@ final class BatchSender {
 
     private void askForSupport() {
         if (support == Support.UNKNOWN) {
-            KeyApiDescription api = client.describe();
+            List<String> prefixes = client.cartPrefixes();
             cartPrefixes =
-                    api == null
+                    prefixes == null
                             ? null
-                            : api.siblings().stream()
+                            : prefixes.stream()
                                     .map(prefix -> prefix.getBytes(StandardCharsets.UTF_8))
                                     .toList();
-            support = api == null ? Support.SINGLE_REQUESTS : Support.BATCHES;
+            support = prefixes == null ? Support.SINGLE_REQUESTS : Support.BATCHES;
         }
     }
 
@@ -168,7 +168,7 @@ final class BatchSender {
                 open.forEach(index -> record(index, unknown(noAnswer), false));
                 return;
             }
-            BatchResponse response = answer.http().as(BatchResponse.class);
+            BatchResponse response = AnswerReader.batch(answer.http().bytes());
             List<BatchResponse.Result> lines = response == null ? null : response.results();
             Integer invalidLine = response == null ? null : response.line();
             if (answer.status() == 405) {

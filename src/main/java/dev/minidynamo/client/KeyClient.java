@@ -152,25 +152,24 @@ public final class KeyClient {
                         false));
     }
 
-    /** Returns the description of the API, or null if the server runs an older release. */
-    @Nullable KeyApiDescription describe() {
+    /** Returns the prefixes of carts, or null if the server runs an older release. */
+    @Nullable List<String> cartPrefixes() {
         ServerAnswer answer =
                 whileUnavailable(
                         () -> ask(server -> new ServerAnswer(server, options(server), false)));
-        KeyApiDescription description = descriptionIn(answer.http());
-        if (description == null) {
+        List<String> prefixes = cartPrefixesIn(answer.http());
+        if (prefixes == null) {
             preferred = null; // The server may be no node at all.
         }
-        return description;
+        return prefixes;
     }
 
     private NodeClient.Response options(Server server) throws IOException {
         return http.send("OPTIONS", server.address(), "/kv", null, timeout);
     }
 
-    private static @Nullable KeyApiDescription descriptionIn(NodeClient.Response response) {
-        KeyApiDescription description = response.ok() ? response.as(KeyApiDescription.class) : null;
-        return description == null || description.siblings() == null ? null : description;
+    private static @Nullable List<String> cartPrefixesIn(NodeClient.Response response) {
+        return response.ok() ? AnswerReader.cartPrefixes(response.bytes()) : null;
     }
 
     // ---- older releases
@@ -195,7 +194,7 @@ public final class KeyClient {
     }
 
     private boolean isOlder(Server server) throws IOException {
-        if (!older.contains(server) && descriptionIn(options(server)) == null) {
+        if (!older.contains(server) && cartPrefixesIn(options(server)) == null) {
             older.add(server);
         }
         return older.contains(server);

@@ -62,8 +62,8 @@ public final class KeyLister {
             if (!answer.succeeded()) {
                 throw answer.refusal();
             }
-            KeyPage page = answer.as(KeyPage.class);
-            if (page.keys() == null) {
+            KeyPage page = AnswerReader.page(answer.http().bytes());
+            if (page == null) {
                 throw answer.notANode();
             }
             return page;

@@ -14,11 +14,6 @@ import java.util.List;
  */
 public record KeyPage(List<Entry> keys, @Nullable String cursor) {
 
-    /** Loads the classes that reading a page needs, which takes half a second in a new process. */
-    public static void prepareReading() {
-        var _ = JsonMapping.MAPPER.readerFor(KeyPage.class);
-    }
-
     /**
      * One key, as text for display and percent-encoded for requests. With {@code values=true}, it
      * also has the fields of {@link ValueFields}.
@@ -56,8 +51,11 @@ public record KeyPage(List<Entry> keys, @Nullable String cursor) {
 
         /** Returns the key's values; none if the page does not have them. */
         List<ValueToWrite> toValues() {
-            return new ValueFields(value, valueBase64, contentType, expiresAtMillis, values)
-                    .toValues();
+            return valueFields().toValues();
+        }
+
+        ValueFields valueFields() {
+            return new ValueFields(value, valueBase64, contentType, expiresAtMillis, values);
         }
     }
 }

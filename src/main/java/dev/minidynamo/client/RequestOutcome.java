@@ -6,8 +6,6 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 
-import java.util.stream.Stream;
-
 /** How a read or write ended: the field {@code outcome} of an explanation or of an error. */
 public enum RequestOutcome {
     /** Enough replicas have stored the write. */
@@ -41,10 +39,12 @@ public enum RequestOutcome {
 
     @JsonCreator
     static RequestOutcome ofWord(String word) {
-        return Stream.of(values())
-                .filter(outcome -> outcome.word.equals(word))
-                .findFirst()
-                .orElse(UNKNOWN);
+        for (RequestOutcome outcome : values()) {
+            if (outcome.word.equals(word)) {
+                return outcome;
+            }
+        }
+        return UNKNOWN;
     }
 
     /** Returns the released text of this outcome in JSON. */

@@ -1,20 +1,24 @@
 package dev.minidynamo.client;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
  * The JDK's HTTP client with a timeout for the whole answer.
@@ -25,27 +29,50 @@ import javax.net.ssl.SSLContext;
  */
 public final class TimeLimitedHttpClient {
 
-    private final HttpClient client;
+    private final HttpClient plain;
+
+    /** Created at its first use, because loading the trusted certificates delays a command. */
+    private final Supplier<HttpClient> secure;
 
     public TimeLimitedHttpClient(Duration connectTimeout, @Nullable SSLContext tls) {
         HttpClientLogFilter.install();
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .proxy(HttpClient.Builder.NO_PROXY)
-                        .connectTimeout(connectTimeout);
-        this.client = (tls == null ? builder : builder.sslContext(tls)).build();
+        this.plain =
+                builder(connectTimeout)
+                        .sslContext(unusedContext())
+                        .sslParameters(new SSLParameters())
+                        .build();
+        this.secure =
+                SingletonSupplier.of(() -> {
+                    HttpClient.Builder builder = builder(connectTimeout);
+                    return (tls == null ? builder : builder.sslContext(tls)).build();
+                });
+    }
+
+    private static HttpClient.Builder builder(Duration connectTimeout) {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(connectTimeout);
+    }
+
+    private static SSLContext unusedContext() {
+        try {
+            return SSLContext.getInstance("TLS");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     SSLContext sslContext() {
-        return client.sslContext();
+        return secure.get().sslContext();
     }
 
     /** Sends a request and waits for the whole answer, but no longer than {@code timeout}. */
     public <T> HttpResponse<T> send(
             HttpRequest request, HttpResponse.BodyHandler<T> handler, Duration timeout)
             throws IOException {
+        HttpClient client = "http".equals(request.uri().getScheme()) ? plain : secure.get();
         CompletableFuture<HttpResponse<T>> response = client.sendAsync(request, handler);
         try {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

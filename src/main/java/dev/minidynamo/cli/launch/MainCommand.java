@@ -11,7 +11,6 @@ import dev.minidynamo.cli.commands.NodesCommand;
 import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
-import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.dashboard.process.NonBlockingStdout;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -52,8 +51,8 @@ import java.util.stream.Stream;
         footer = {
             "",
             "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
-                + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
-                + " and the environment over the file."
+                    + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
+                    + " and the environment over the file."
         },
         subcommands = {
             AgentCommand.class,
@@ -120,9 +119,7 @@ public final class MainCommand extends AbstractServerCommand {
                 OptimisingCompilerSwitch.disable();
             }
         } else if (mostlyWaitsForNodes(args)) {
-            // The second core prepares JSON, while this thread reads the command line.
-            Thread.ofPlatform().daemon().start(KeyPage::prepareReading);
-            OptimisingCompilerSwitch.disable();
+            Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
         }
         try {
             return commandLine(dashboard)

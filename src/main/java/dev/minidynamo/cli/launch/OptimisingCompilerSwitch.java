@@ -21,6 +21,7 @@ final class OptimisingCompilerSwitch {
     static void disable() {
         try {
             Path directive = Files.createTempFile("mini-dynamo-", ".json");
+            directive.toFile().deleteOnExit(); // another thread may end the process meanwhile
             try {
                 Files.writeString(directive, "[{match: \"*.*\", c2: {Exclude: true}}]");
                 ManagementFactory.getPlatformMBeanServer()
@@ -32,7 +33,7 @@ final class OptimisingCompilerSwitch {
             } finally {
                 Files.delete(directive);
             }
-        } catch (IOException | JMException e) {
+        } catch (IOException | JMException | IllegalStateException e) {
             // The start only takes longer.
         }
     }
