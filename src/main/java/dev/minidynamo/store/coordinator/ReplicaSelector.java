@@ -12,11 +12,11 @@ import dev.minidynamo.store.ring.Ring;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Chooses the nodes for one request on one ring: the owners of the key, and the fallbacks that
@@ -53,7 +53,8 @@ final class ReplicaSelector {
         this.liveness = liveness;
         this.possibleDataLosses = possibleDataLosses;
         this.fallbackAfterMillis = fallbackAfterMillis;
-        this.lossesAtStart = owners().stream().mapToLong(possibleDataLosses).toArray();
+        this.lossesAtStart = new long[owners().size()];
+        Arrays.setAll(lossesAtStart, i -> possibleDataLosses.applyAsLong(owners().get(i)));
     }
 
     /** Returns the coordinator, which need not be an owner. */
@@ -96,11 +97,10 @@ final class ReplicaSelector {
 
     /** Returns how many of the key's N copies can be stored now; see {@link WriteQuorumRule}. */
     int reachableCopies() {
-        return (int)
-                Stream.concat(owners().stream(), fallbacksForWrite().stream())
-                        .filter(node -> !isDown(node))
-                        .limit(owners().size())
-                        .count();
+        List<NodeId> nodes = fallbacksForWrite();
+        nodes.addAll(owners());
+        nodes.removeIf(this::isDown);
+        return Math.min(nodes.size(), owners().size());
     }
 
     /** Returns the nodes that may store a hint, as a new list for {@link #takeFallback}. */

@@ -4,6 +4,7 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -79,7 +80,10 @@ abstract sealed class RequestRound permits ReadRound, WriteRound {
     }
 
     final ReplicaAnswersReport.Round report() {
-        return new ReplicaAnswersReport.Round(
-                needed, participants.stream().map(node -> node.report(answerOf(node))).toList());
+        List<ReplicaAnswer> answers = new ArrayList<>(participants.size());
+        for (RoundParticipant node : participants) {
+            answers.add(node.report(answerOf(node)));
+        }
+        return new ReplicaAnswersReport.Round(needed, answers);
     }
 }

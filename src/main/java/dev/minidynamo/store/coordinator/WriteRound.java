@@ -195,7 +195,9 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     /** Sends one hint for each of these participants, unless that has been done. */
     private List<RoundAction> hintsFor(Predicate<RoundParticipant> selected, long nowNanos) {
         List<RoundAction> actions = new ArrayList<>();
-        for (RoundParticipant missing : participants.stream().filter(selected).toList()) {
+        List<RoundParticipant> chosen = new ArrayList<>(participants);
+        chosen.removeIf(selected.negate());
+        for (RoundParticipant missing : chosen) {
             if (!missing.hintAttempted && admitHints()) {
                 missing.hintAttempted = true;
                 actions.addAll(hintFor(missing, nowNanos));

@@ -36,7 +36,11 @@ public final class IndexMemoryBudget {
     }
 
     public long bytes() {
-        return indexes.stream().mapToLong(KeyIndex::bytes).sum();
+        long bytes = 0;
+        for (KeyIndex index : indexes) {
+            bytes += index.bytes();
+        }
+        return bytes;
     }
 
     public long maxBytes() {

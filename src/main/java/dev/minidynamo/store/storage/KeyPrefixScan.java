@@ -9,7 +9,6 @@ import dev.minidynamo.store.storage.IndexBucket.Slot;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -136,7 +135,7 @@ final class KeyPrefixScan {
 
     /** Keeps the smallest keys that fit into a page, each of them once. */
     private void cutTo(int limit) {
-        collected.sort(Comparator.comparing(Reply.PageEntry::key));
+        collected.sort((one, other) -> one.key().compareTo(other.key()));
         List<Reply.PageEntry> page = new ArrayList<>();
         keyBytes = 0;
         for (Reply.PageEntry entry : collected) {
