@@ -153,7 +153,10 @@ public class KeyService {
                             TimeUnit.NANOSECONDS.toMicros(clock.monotonicNanos() - startNanos);
                     attempt(() -> result.complete(toResponse.apply(outcome, micros)), result);
                 };
-        loop.execute(() -> attempt(() -> operation.accept(done), result));
+        loop.execute(() -> {
+            coordinator.favourSingleRequests();
+            attempt(() -> operation.accept(done), result);
+        });
         return result;
     }
 

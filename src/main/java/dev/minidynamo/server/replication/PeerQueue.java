@@ -42,7 +42,7 @@ final class PeerQueue {
     private static final double EXPECTED_ANSWER_BYTES = 4 << 20;
 
     /** Bounds the time for which one batch occupies the event loop of the peer. */
-    private static final int MAX_BATCH_ITEMS = 256;
+    private static final int MAX_BATCH_ITEMS = 1024;
 
     /** The approximate maximum size of a batch; a larger request is sent alone. */
     private static final int MAX_BATCH_BYTES = 4 << 20;

@@ -14,8 +14,17 @@ import java.util.function.Consumer;
  */
 final class OperationWindow {
 
-    /** Fills one batch to each peer. More operations would only wait longer. */
-    private static final int MAX_OPERATIONS = 256;
+    /** Fills one batch to each peer, so that few HTTP requests carry many operations. */
+    private static final int MAX_OPERATIONS = 1024;
+
+    /**
+     * The window beside single requests, which wait behind its operations. A new process begins
+     * with it too, because Java has not compiled its code yet.
+     */
+    private static final int MIN_OPERATIONS = 256;
+
+    /** The window grows by one after so many operations. */
+    private static final int ENDED_PER_GROWTH = 8;
 
     /** One read or write. */
     interface Operation {
@@ -33,6 +42,7 @@ final class OperationWindow {
     /** The requests with waiting operations; the first one has the next turn. */
     private final Deque<Queue<Operation>> turns = new ArrayDeque<>();
 
+    private long endedSinceShrink;
     private int running;
     private long runningBytes;
     private boolean fillScheduled;
@@ -45,6 +55,11 @@ final class OperationWindow {
     /** Returns the limit for the values of running operations. One operation can always run. */
     long maxBytes() {
         return maxBytes;
+    }
+
+    /** Goes back to the smallest window, from which it grows again. */
+    void shrink() {
+        endedSinceShrink = 0;
     }
 
     /** Returns the entrance for one request, whose operations start in the order of arrival. */
@@ -69,7 +84,8 @@ final class OperationWindow {
     /** Starts at most one window of operations, even if each of them ends at once. */
     private void fill() {
         fillScheduled = false;
-        for (int room = MAX_OPERATIONS - running; room > 0 && !turns.isEmpty(); room--) {
+        long size = Math.min(MAX_OPERATIONS, MIN_OPERATIONS + endedSinceShrink / ENDED_PER_GROWTH);
+        for (long room = size - running; room > 0 && !turns.isEmpty(); room--) {
             long bytes = turns.element().element().bytes();
             if (running > 0 && runningBytes + bytes > maxBytes) {
                 return;
@@ -88,6 +104,7 @@ final class OperationWindow {
         runningBytes += bytes;
         Runnable end =
                 () -> {
+                    endedSinceShrink++;
                     running--;
                     runningBytes -= bytes;
                     fillSoon();

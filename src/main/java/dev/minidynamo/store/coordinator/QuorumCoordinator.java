@@ -206,6 +206,11 @@ public class QuorumCoordinator {
                 limits.fallbackAfterMillis());
     }
 
+    /** Lets batches and lists run fewer operations for a moment, so that single ones wait less. */
+    public void favourSingleRequests() {
+        window.shrink();
+    }
+
     /** Carries out many puts, gets and deletes; see {@link BatchOperation}. */
     public void batch(List<BatchLine> lines, BatchListener listener) {
         new BatchOperation(lines, this, window, clock, listener).start();

@@ -163,14 +163,15 @@ class HttpTransportTest {
     void allQueuedRequestsGoInOnePost() throws InterruptedException {
         holdTheFirstBatch();
         List<BlockingQueue<Reply>> waiting = new ArrayList<>();
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 1100; i++) {
             waiting.add(node.ping(N2, 10_000));
         }
         gate.countDown();
         for (BlockingQueue<Reply> reply : waiting) {
             first(reply);
         }
-        assertThat(batches.stream().map(batch -> batch.items().size())).containsExactly(1, 256, 44);
+        assertThat(batches.stream().map(batch -> batch.items().size()))
+                .containsExactly(1, 1024, 76);
     }
 
     @Test

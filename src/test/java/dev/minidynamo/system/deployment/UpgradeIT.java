@@ -405,6 +405,17 @@ class UpgradeIT {
                                 export(cluster, RealProcess.jar(), "n2"),
                                 export(cluster, released, "n1")))
                 .containsOnly(all.toString());
+
+        // So many keys let n1 send its largest batches to the old nodes.
+        String bulk =
+                IntStream.range(10_000, 22_000)
+                        .mapToObj("{\"key\":\"bulk/%d\",\"value\":\"v\"}\n"::formatted)
+                        .collect(Collectors.joining());
+        Path file = Files.writeString(cluster.folder().resolve("bulk.jsonl"), bulk);
+        String n1 = "--url=" + cluster.url("n1");
+        command(cluster, RealProcess.jar(), "import", n1, "" + file);
+        assertThat(command(cluster, RealProcess.jar(), "export", "--prefix=bulk/", n1))
+                .isEqualTo(bulk);
     }
 
     private static String export(RealCluster cluster, Path jar, String node) throws IOException {
