@@ -51,8 +51,8 @@ import java.util.stream.Stream;
         footer = {
             "",
             "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
-                    + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
-                    + " and the environment over the file."
+                + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
+                + " and the environment over the file."
         },
         subcommands = {
             AgentCommand.class,
