@@ -102,7 +102,18 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheMainClassIsOutsideTheSixPackages() {
+    void aNodeSharesOnlyThePackageApiWithItsClients() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(PackageRules.packages(List.of("server")))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(PackageRules.packages(List.of("client"))));
+    }
+
+    @Test
+    void onlyTheMainClassIsOutsideTheSevenPackages() {
         check(
                 classes()
                         .that()
@@ -121,7 +132,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void thePictureInTheReadmeShowsTheSixPackagesAndThoseOfTheStore() throws IOException {
+    void thePictureInTheReadmeShowsTheSevenPackagesAndThoseOfTheStore() throws IOException {
         String[] inStore =
                 SOURCES.resolve("dev/minidynamo/store")
                         .toFile()

@@ -1,5 +1,11 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.BatchResponse;
+import dev.minidynamo.api.KeyApiDescription;
+import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ValueFields;
+
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
@@ -20,7 +26,7 @@ import java.util.function.Supplier;
  *
  * <p>Each method returns null if the body is something else. Unknown fields are skipped.
  */
-final class AnswerReader {
+public final class AnswerReader {
     private static final JsonFactory JSON = new JsonFactory();
 
     private final JsonParser parser;
@@ -29,12 +35,12 @@ final class AnswerReader {
         this.parser = parser;
     }
 
-    static @Nullable KeyPage page(byte[] body) {
+    public static @Nullable KeyPage page(byte[] body) {
         return read(body, AnswerReader::page);
     }
 
     /** Leaves out the keys, versions and values of the results. */
-    static @Nullable BatchResponse batch(byte[] body) {
+    public static @Nullable BatchResponse batch(byte[] body) {
         return read(body, AnswerReader::batch);
     }
 

@@ -1,5 +1,8 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.store.coordinator.BatchOperation;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 
@@ -21,7 +24,7 @@ import java.util.function.Supplier;
 /**
  * The client for {@code /kv} that the commands and the dashboard use. It sends each request to the
  * first of its servers that answers, and in an older form if that server runs an older release.
- * {@link KeyLister} and {@link BatchSender} use it for many keys. Several threads may use it.
+ * Several threads may use it.
  *
  * <p>The methods throw a {@link ClientException} if no server answers.
  */
@@ -110,7 +113,7 @@ public final class KeyClient {
 
     /** Whether the answer about a key comes from a node, and not from some other web server. */
     private static boolean isOfNode(NodeClient.Response response) {
-        if (response.header(NodeClient.REPLICAS_HEADER) != null) {
+        if (response.header(KeyHeaders.REPLICAS) != null) {
             return true;
         }
         JsonNode json = response.as(JsonNode.class);
@@ -142,7 +145,7 @@ public final class KeyClient {
     }
 
     /** Sends a batch once. Only its sender knows which of its lines have to be repeated. */
-    ServerAnswer post(byte[] lines, KeyQuery query) {
+    public ServerAnswer post(byte[] lines, KeyQuery query) {
         NodeClient.Body body = new NodeClient.Body("application/x-ndjson", lines);
         Duration wait = timeout.plusMillis(BatchOperation.MAX_MILLIS);
         return ask(server ->
@@ -153,7 +156,7 @@ public final class KeyClient {
     }
 
     /** Returns the prefixes of carts, or null if the server runs an older release. */
-    @Nullable List<String> cartPrefixes() {
+    public @Nullable List<String> cartPrefixes() {
         ServerAnswer answer =
                 whileUnavailable(
                         () -> ask(server -> new ServerAnswer(server, options(server), false)));
@@ -215,7 +218,7 @@ public final class KeyClient {
     }
 
     /** A dashboard answers 502 if its node has ended during a write. */
-    static boolean isUnavailable(int status) {
+    public static boolean isUnavailable(int status) {
         return status == 502 || status == 503 || status == 504;
     }
 
@@ -238,7 +241,7 @@ public final class KeyClient {
      * Waits, and returns true, if another attempt may follow this number of failed ones. None does
      * if no server has ever answered, because the address is probably wrong.
      */
-    boolean awaitNextAttempt(int failedAttempts) {
+    public boolean awaitNextAttempt(int failedAttempts) {
         if (failedAttempts >= maxAttempts || preferred == null) {
             return false;
         }

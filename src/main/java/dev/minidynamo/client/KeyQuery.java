@@ -1,5 +1,7 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.store.model.Cell;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,10 @@ public final class KeyQuery {
 
     public KeyQuery explained() {
         return with("explain", "true");
+    }
+
+    public KeyQuery withValues() {
+        return with("values", "true");
     }
 
     /** Leaves old copies as they are. Nodes of older releases repair them all the same. */

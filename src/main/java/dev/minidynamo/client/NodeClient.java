@@ -1,5 +1,9 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.NodeReport;
+
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
@@ -23,15 +27,6 @@ import javax.net.ssl.SSLContext;
  * server is given as {@code host:port} or as a URL.
  */
 public final class NodeClient {
-
-    /** The header with the versions that a client has read, and that its write replaces. */
-    public static final String CONTEXT_HEADER = "Dynamo-Context";
-
-    /** The header with the time at which a value expires. */
-    public static final String EXPIRES_HEADER = "Dynamo-Expires";
-
-    /** The header that lists what each replica did. */
-    public static final String REPLICAS_HEADER = "Dynamo-Replicas";
 
     /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -168,7 +163,7 @@ public final class NodeClient {
             request.method(method, BodyPublishers.ofByteArray(body.bytes()));
             header(request, "Content-Type", body.contentType());
         }
-        header(request, CONTEXT_HEADER, context);
+        header(request, KeyHeaders.CONTEXT, context);
         boolean needsApiToken =
                 path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
         String token = needsApiToken ? apiToken : secret;

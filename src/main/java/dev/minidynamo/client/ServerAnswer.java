@@ -1,5 +1,8 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.ValueFields;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 
 import tools.jackson.databind.JsonNode;
@@ -29,14 +32,14 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Returns the context of a cart, or an empty text. */
     public String context() {
-        return Objects.requireNonNullElse(http.header(NodeClient.CONTEXT_HEADER), "");
+        return Objects.requireNonNullElse(http.header(KeyHeaders.CONTEXT), "");
     }
 
     /** Returns what a read has found: no value, one, or the several values of a cart. */
-    List<ValueToWrite> values() {
+    public List<ValueToWrite> values() {
         if (status() == 200) {
             String type = http.header("Content-Type");
-            String expires = http.header(NodeClient.EXPIRES_HEADER);
+            String expires = http.header(KeyHeaders.EXPIRES);
             return new ValueFields(
                             null,
                             http.bytes(),
@@ -57,7 +60,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
         return body;
     }
 
-    ClientException notANode() {
+    public ClientException notANode() {
         return new ClientException(
                 ClientException.Kind.UNREACHABLE, server.name() + " is not a Mini Dynamo node");
     }

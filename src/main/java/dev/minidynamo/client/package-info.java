@@ -1,4 +1,4 @@
-/** The HTTP client for nodes, and the JSON answers that nodes write and clients read. */
+/** Sends requests to nodes, and turns to the next node if one does not answer. */
 @NullMarked
 package dev.minidynamo.client;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.client.KeyDeletion;
 import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.dashboard.ControlFormController.Notice;
 import dev.minidynamo.dashboard.keys.FolderDeletion;
 import dev.minidynamo.dashboard.keys.ImportForm;

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.JsonLineWriter;
-import dev.minidynamo.client.KeyExport;
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.JsonLineWriter;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.dashboard.ControlFormController.Notice;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.EditedValue;

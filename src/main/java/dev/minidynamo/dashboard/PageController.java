@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.HintPage;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.HintPage;
 import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.config.Settings;
 

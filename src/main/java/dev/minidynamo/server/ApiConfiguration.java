@@ -2,7 +2,7 @@ package dev.minidynamo.server;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.AsyncResponseHandler;
 import dev.minidynamo.server.http.EventLoopCaller;

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.minidynamo.api.BatchResponse;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ValueFields;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

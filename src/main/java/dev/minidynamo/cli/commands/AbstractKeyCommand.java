@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.client.NodeClient;
 
 import picocli.CommandLine.Mixin;
 
@@ -27,7 +27,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         if (!response.ok()) {
             return reportRefusal(response);
         }
-        String replicas = response.header(NodeClient.REPLICAS_HEADER);
+        String replicas = response.header(KeyHeaders.REPLICAS);
         json(
                 newJsonObject()
                         .put("outcome", verb)

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.RingReport;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;

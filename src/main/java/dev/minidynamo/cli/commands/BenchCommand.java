@@ -5,8 +5,8 @@ import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.ComparisonRatios;
 import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.client.KeyClient;
-import dev.minidynamo.client.KeyDeletion;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.server.config.CommandException;
 
 import picocli.CommandLine.Command;

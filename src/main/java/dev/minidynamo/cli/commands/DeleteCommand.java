@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.KeyDeletion;
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;

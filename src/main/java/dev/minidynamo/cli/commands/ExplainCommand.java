@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
 
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.KeyExport;
-import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.JsonLineWriter;
-import dev.minidynamo.client.KeyExport;
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.JsonLineWriter;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.bulk.KeyExport;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.client.NodeClient;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ public final class GetCommand extends AbstractKeyCommand {
 
     private int printSiblings(FailoverClient.ServerResponse response) {
         JsonNode values = response.json().path("values");
-        String context = response.header(NodeClient.CONTEXT_HEADER);
+        String context = response.header(KeyHeaders.CONTEXT);
         ObjectNode result = newJsonObject().put("found", true).put("url", response.url());
         json(result.set("values", values).put("context", context));
         for (JsonNode value : values) {
@@ -84,8 +84,8 @@ public final class GetCommand extends AbstractKeyCommand {
                         .put("version", response.header("ETag"))
                         .put("contentType", response.header("Content-Type"))
                         .put("consistency", response.header("Dynamo-Consistency"))
-                        .put("replicas", response.header(NodeClient.REPLICAS_HEADER));
-        String context = response.header(NodeClient.CONTEXT_HEADER);
+                        .put("replicas", response.header(KeyHeaders.REPLICAS));
+        String context = response.header(KeyHeaders.CONTEXT);
         return (context == null ? result : result.put("context", context))
                 .put("valueBase64", response.bytes());
     }

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.KeyImport;
+import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyImport;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOptions;
 import dev.minidynamo.client.files.ImportPreview;

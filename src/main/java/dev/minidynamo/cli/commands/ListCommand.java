@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.KeyLister;
-import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyLister;
 
 import org.jspecify.annotations.Nullable;
 

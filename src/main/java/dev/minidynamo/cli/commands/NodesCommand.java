@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.MembersReport;
+import dev.minidynamo.api.MembersReport;
 
 import picocli.CommandLine.Command;
 

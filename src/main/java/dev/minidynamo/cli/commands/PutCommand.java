@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.server.config.CommandException;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.MembersReport;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.MembersReport;
 
 import org.jspecify.annotations.Nullable;
 

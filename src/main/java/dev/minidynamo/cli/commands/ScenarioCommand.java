@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

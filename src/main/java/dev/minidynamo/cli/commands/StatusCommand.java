@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.BuildVersion;
-import dev.minidynamo.client.MembersReport;
-import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.client.RingReport;
+import dev.minidynamo.api.BuildVersion;
+import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RingReport;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.ClusterConfig.Member;

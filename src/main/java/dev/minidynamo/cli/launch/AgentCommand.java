@@ -102,6 +102,7 @@ final class AgentCommand extends AbstractServerCommand {
                         settings.dataOf(node.id()),
                         joins ? List.of("--join=" + String.join(",", settings.join())) : List.of(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        return new Startup(launcher, launcher.start(tls.nodeClient(settings), null));
+        return new Startup(
+                launcher, launcher.start(AbstractServerCommand.nodeClient(settings, tls), null));
     }
 }

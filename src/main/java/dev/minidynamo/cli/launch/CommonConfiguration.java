@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.client.BuildVersion;
+import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.server.config.SecretSanitizer;
 import dev.minidynamo.server.config.Settings;
 

@@ -45,7 +45,9 @@ final class DashboardCommand extends AbstractServerCommand {
     private static Startup prepare(Settings settings, GenericApplicationContext context) {
         ClusterConfig cluster =
                 NodesFile.read(settings, DefaultCluster.SIZE, context.getEnvironment());
-        NodeClient http = listen(settings, "the dashboard", context).nodeClient(settings);
+        NodeClient http =
+                AbstractServerCommand.nodeClient(
+                        settings, listen(settings, "the dashboard", context));
         ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);
         supervisor.start();
         return new Startup(cluster, http, supervisor, /* launcher= */ null);

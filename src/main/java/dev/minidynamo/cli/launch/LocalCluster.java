@@ -74,7 +74,8 @@ final class LocalCluster implements NewNodePlanner {
                 new NodeProcessLauncher(
                         oldName ? flags.with(EmptyClusterVariable.FLAG) : flags, settings, members);
         NodeClient http =
-                DashboardCommand.listen(settings, "the dashboard", context).nodeClient(settings);
+                AbstractServerCommand.nodeClient(
+                        settings, DashboardCommand.listen(settings, "the dashboard", context));
         LocalCluster local = new LocalCluster(nodes, settings, file);
         local.planAll(members);
         folders(settings).update(members);

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.client.MembersReport;
+import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DefaultCluster;
@@ -84,7 +84,13 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
                         .toList();
         List<NodeId> members;
         try {
-            members = fetchRing(others, tls.nodeClient(settings), REFRESH_TIMEOUT).config().ids();
+            members =
+                    fetchRing(
+                                    others,
+                                    AbstractServerCommand.nodeClient(settings, tls),
+                                    REFRESH_TIMEOUT)
+                            .config()
+                            .ids();
         } catch (CommandException noAnswer) {
             return; // This node will learn the ring from the first member that it meets.
         }
@@ -111,7 +117,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         }
         MembersReport found;
         try {
-            found = fetchRing(settings.seeds(), tls.nodeClient(settings), JOIN_TIMEOUT);
+            found =
+                    fetchRing(
+                            settings.seeds(),
+                            AbstractServerCommand.nodeClient(settings, tls),
+                            JOIN_TIMEOUT);
         } catch (CommandException noAnswer) {
             ClusterConfig first = isDefault ? defaultNamedBySeeds(id, settings, environment) : file;
             if (first == null) {
@@ -159,7 +169,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             ClusterConfig saved, Settings settings, TlsSettings tls) {
         try {
             ClusterConfig now =
-                    fetchRing(settings.seeds(), tls.nodeClient(settings), REFRESH_TIMEOUT).config();
+                    fetchRing(
+                                    settings.seeds(),
+                                    AbstractServerCommand.nodeClient(settings, tls),
+                                    REFRESH_TIMEOUT)
+                            .config();
             return now.cluster().equals(saved.cluster())
                     ? Membership.of(saved).updatedBy(now).withQuorumsOf(now).config()
                     : saved;

@@ -1,7 +1,7 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLimits;
 
 import org.jspecify.annotations.Nullable;
 

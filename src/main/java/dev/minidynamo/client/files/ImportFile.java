@@ -1,9 +1,9 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.JsonLineReader;
-import dev.minidynamo.client.KeyExport;
-import dev.minidynamo.client.KeySource;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonLineReader;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.client.bulk.KeyExport;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.KeyLine;
-import dev.minidynamo.client.KeySource;
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Key;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.JsonCopy;
-import dev.minidynamo.client.JsonLineReader;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonCopy;
+import dev.minidynamo.api.JsonLineReader;
 
 import org.jspecify.annotations.Nullable;
 

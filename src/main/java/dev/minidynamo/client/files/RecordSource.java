@@ -1,11 +1,11 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.JsonLineReader;
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.KeyLine;
-import dev.minidynamo.client.KeySource;
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonLineReader;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.api.ValueTextDecoder;
 
 import org.jspecify.annotations.Nullable;
 

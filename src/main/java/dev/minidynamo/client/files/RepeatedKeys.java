@@ -1,6 +1,6 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Key;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
+import dev.minidynamo.api.InvalidInputException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.JsonCopy;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonCopy;
 
 import org.jspecify.annotations.Nullable;
 

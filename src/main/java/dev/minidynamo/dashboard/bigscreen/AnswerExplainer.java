@@ -2,9 +2,9 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import static dev.minidynamo.dashboard.cluster.DisplayFormat.list;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.ExplainResponse.Replica;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ExplainResponse.Replica;
 import dev.minidynamo.dashboard.bigscreen.ConsoleAnswer.Outcome;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.bigscreen;
 
-import dev.minidynamo.client.LocalCopiesReport.Change;
+import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;

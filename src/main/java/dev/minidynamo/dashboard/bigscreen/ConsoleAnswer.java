@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;

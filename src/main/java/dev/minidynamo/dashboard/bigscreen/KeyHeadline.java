@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import static dev.minidynamo.dashboard.cluster.DisplayFormat.list;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.client.RingReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;

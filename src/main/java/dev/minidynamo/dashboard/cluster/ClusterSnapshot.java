@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.BuildVersion;
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.BuildVersion;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.ClusterConfig;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.EventTimeline.Entry;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.NodeEvent;

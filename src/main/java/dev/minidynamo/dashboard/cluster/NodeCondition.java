@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 
 import java.util.Collection;
 import java.util.Locale;

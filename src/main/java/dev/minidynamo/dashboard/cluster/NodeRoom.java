@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 
 /** How full the memory for keys and the disk of a node are, by its last report. */
 public record NodeRoom(String memory, boolean memoryShort, String freeDisk, boolean diskShort) {

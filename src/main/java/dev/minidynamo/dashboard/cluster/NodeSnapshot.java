@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.KeyClient;
-import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.store.model.NodeId;

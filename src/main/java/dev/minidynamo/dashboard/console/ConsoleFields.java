@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.console;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.store.model.ClusterConfig;

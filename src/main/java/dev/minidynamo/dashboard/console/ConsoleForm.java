@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.console;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.KeyLine;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,7 @@ public record ConsoleForm(
     String curl(String server, boolean withToken) {
         String curl = withToken ? "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\" " : "curl ";
         if (!reads() && !context.isEmpty()) {
-            curl += "-H " + quoted(NodeClient.CONTEXT_HEADER + ": " + context) + " ";
+            curl += "-H " + quoted(KeyHeaders.CONTEXT + ": " + context) + " ";
         }
         String url = quoted(server + query().pathOf(request()));
         if (!puts()) {

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.console;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.store.model.Key;
 

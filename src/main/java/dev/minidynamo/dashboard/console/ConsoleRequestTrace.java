@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.console;
 
-import dev.minidynamo.client.KeyPlacement;
+import dev.minidynamo.api.KeyPlacement;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleResult.Row;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;

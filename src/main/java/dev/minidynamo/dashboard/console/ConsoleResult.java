@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.console;
 
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.ExplainResponse.Replica;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ExplainResponse.Replica;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.client.RequestOutcome;
-import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.HintPage;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.KeyClient;
-import dev.minidynamo.client.KeyLine;
-import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;

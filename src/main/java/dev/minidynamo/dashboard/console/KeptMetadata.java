@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.console;
 
-import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Cell;
 

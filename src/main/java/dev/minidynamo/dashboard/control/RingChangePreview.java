@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.control;
 
-import dev.minidynamo.client.MembersReport.Move;
+import dev.minidynamo.api.MembersReport.Move;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;

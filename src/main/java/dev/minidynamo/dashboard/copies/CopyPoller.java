@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;

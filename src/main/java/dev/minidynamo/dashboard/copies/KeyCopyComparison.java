@@ -2,10 +2,10 @@ package dev.minidynamo.dashboard.copies;
 
 import static dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.NONE;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.LocalCopiesReport.Change;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.LocalCopiesReport.Change;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Change;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Change;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.store.model.Cell;
 
 import org.jspecify.annotations.Nullable;

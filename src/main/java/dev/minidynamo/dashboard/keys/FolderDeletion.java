@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.KeyDeletion;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.storage.KeyFolderPage;
 

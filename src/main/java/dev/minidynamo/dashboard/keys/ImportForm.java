@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.InvalidInputException;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.client.files.ImportOptions;
 
 import org.jspecify.annotations.Nullable;

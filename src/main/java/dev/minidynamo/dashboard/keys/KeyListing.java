@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.KeyFolderPage;

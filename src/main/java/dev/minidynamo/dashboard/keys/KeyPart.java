@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 
 import java.net.URLDecoder;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.keys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;

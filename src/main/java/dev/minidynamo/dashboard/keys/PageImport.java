@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.KeyImport;
-import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.client.KeySource;
+import dev.minidynamo.client.bulk.KeyImport;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportPreview;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 
 import org.jspecify.annotations.Nullable;
 

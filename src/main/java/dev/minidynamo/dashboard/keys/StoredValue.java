@@ -1,8 +1,9 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.SiblingValue;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
 
@@ -49,7 +50,7 @@ public record StoredValue(
     static StoredValue of(NodeClient.Response read) {
         String version = Objects.requireNonNull(read.header("ETag")).replace("\"", "");
         int afterTimestamp = version.indexOf('-');
-        String expires = read.header(NodeClient.EXPIRES_HEADER);
+        String expires = read.header(KeyHeaders.EXPIRES);
         return of(
                 new SiblingValue(
                         null,

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.ValueTextDecoder;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.store.model.Cell;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Change;
-import dev.minidynamo.client.VisibleKeyText;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Change;
+import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;

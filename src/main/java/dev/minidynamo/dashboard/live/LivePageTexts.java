@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;

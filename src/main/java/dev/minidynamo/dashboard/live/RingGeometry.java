@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.store.model.ClusterConfig;

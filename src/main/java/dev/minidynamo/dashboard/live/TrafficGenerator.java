@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
-import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;

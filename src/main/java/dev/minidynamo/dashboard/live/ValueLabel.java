@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 import org.jspecify.annotations.Nullable;

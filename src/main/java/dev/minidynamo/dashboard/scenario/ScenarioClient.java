@@ -1,18 +1,18 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeyReplicasReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.KeyClient;
-import dev.minidynamo.client.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.client.RequestOutcome;
 import dev.minidynamo.client.Server;
-import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.dashboard.process.NodeProcessControl;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.client.AntiEntropyCommand;
-import dev.minidynamo.client.HintCommand;
+import dev.minidynamo.api.AntiEntropyCommand;
+import dev.minidynamo.api.HintCommand;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;

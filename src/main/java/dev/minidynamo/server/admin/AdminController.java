@@ -1,7 +1,7 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.client.AntiEntropyCommand;
-import dev.minidynamo.client.HintCommand;
+import dev.minidynamo.api.AntiEntropyCommand;
+import dev.minidynamo.api.HintCommand;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;

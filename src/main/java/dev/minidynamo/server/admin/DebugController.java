@@ -1,9 +1,9 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.client.BuildVersion;
-import dev.minidynamo.client.KeyReplicasReport;
-import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.client.RingReport;
+import dev.minidynamo.api.BuildVersion;
+import dev.minidynamo.api.KeyReplicasReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RingReport;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;

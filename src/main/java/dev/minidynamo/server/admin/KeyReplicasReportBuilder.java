@@ -1,7 +1,7 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.client.KeyReplicasReport.Hint;
-import dev.minidynamo.client.KeyReplicasReport.Replica;
+import dev.minidynamo.api.KeyReplicasReport.Hint;
+import dev.minidynamo.api.KeyReplicasReport.Replica;
 import dev.minidynamo.server.kv.SiblingResponses;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;

@@ -2,7 +2,7 @@ package dev.minidynamo.server.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.client.MembersReport;
-import dev.minidynamo.client.MembersReport.Move;
+import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.api.MembersReport.Move;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.config;
 
-import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;

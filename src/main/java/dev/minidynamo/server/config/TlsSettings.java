@@ -1,7 +1,5 @@
 package dev.minidynamo.server.config;
 
-import dev.minidynamo.client.NodeClient;
-
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
@@ -85,9 +83,5 @@ public record TlsSettings(
      */
     public TlsSettings forBrowsers() {
         return new TlsSettings(bundle, false, context);
-    }
-
-    public NodeClient nodeClient(Settings settings) {
-        return new NodeClient(settings.secret(), settings.apiToken(), context);
     }
 }

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.copies;
 
-import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.api.HintPage;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;

@@ -1,10 +1,10 @@
 package dev.minidynamo.server.copies;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.HintPage;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

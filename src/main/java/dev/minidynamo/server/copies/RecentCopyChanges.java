@@ -1,6 +1,6 @@
 package dev.minidynamo.server.copies;
 
-import dev.minidynamo.client.LocalCopiesReport.Change;
+import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.RequestOutcome;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.LocalNodeRingView;

@@ -2,7 +2,7 @@ package dev.minidynamo.server.gate;
 
 import static dev.minidynamo.server.http.HttpBodyMemoryBudget.SMALL_BODY_BYTES;
 
-import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 

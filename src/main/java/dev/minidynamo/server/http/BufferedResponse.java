@@ -1,6 +1,6 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 
 import jakarta.servlet.http.HttpServletResponse;
 

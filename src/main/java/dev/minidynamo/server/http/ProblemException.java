@@ -1,8 +1,8 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.RequestOutcome;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.RequestOutcome;
 
 import jakarta.servlet.http.HttpServletResponse;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.JsonLineReader;
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.KeyLine;
-import dev.minidynamo.client.KeySource;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonLineReader;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;

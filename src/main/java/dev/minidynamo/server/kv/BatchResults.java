@@ -1,10 +1,10 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.BatchResponse;
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.RequestOutcome;
-import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.client.ValueFields;
+import dev.minidynamo.api.BatchResponse;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.SiblingValue;
+import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.BatchListener;

@@ -1,9 +1,9 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.KeyPlacement;
-import dev.minidynamo.client.RequestOutcome;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.KeyPlacement;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
@@ -86,8 +86,7 @@ public record KeyRequest(
                         query.timeoutMillis(apiOptions),
                         kind == Kind.GET
                                 ? null
-                                : SiblingResponses.contextOf(
-                                        headers.get(NodeClient.CONTEXT_HEADER), key),
+                                : SiblingResponses.contextOf(headers.get(KeyHeaders.CONTEXT), key),
                         repairs);
         long ttlSeconds = query.number("ttl", 1, KeyLimits.MAX_TTL_SECONDS, 0);
         if (kind != Kind.GET) {

@@ -1,9 +1,9 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.RequestOutcome;
-import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.ListOutcome;
@@ -97,7 +97,7 @@ final class KeyResponses {
                                             ? value(several.alive().getFirst(), headers, nowMillis)
                                             : SiblingResponses.multipleChoices(several, headers))
                                     .header(
-                                            NodeClient.CONTEXT_HEADER,
+                                            KeyHeaders.CONTEXT,
                                             contextCodec.get().ofRead(key, several.held()));
                     case ReadOutcome.NotFound notFound -> notFound(key, notFound.winner());
                     case ReadOutcome.Unavailable failed ->
@@ -113,7 +113,7 @@ final class KeyResponses {
     private BufferedResponse notFound(Key key, @Nullable Cell winner) {
         BufferedResponse answer = new ProblemException(404, "this key has no value").toResponse();
         return winner instanceof Siblings replaced
-                ? answer.header(NodeClient.CONTEXT_HEADER, contextCodec.get().ofRead(key, replaced))
+                ? answer.header(KeyHeaders.CONTEXT, contextCodec.get().ofRead(key, replaced))
                 : answer;
     }
 
@@ -137,7 +137,7 @@ final class KeyResponses {
             answer.header("Content-Length", Integer.toString(cell.value().length));
         }
         if (cell.expiresAtMillis() != Cell.NEVER) {
-            answer.header(NodeClient.EXPIRES_HEADER, Long.toString(cell.expiresAtMillis()));
+            answer.header(KeyHeaders.EXPIRES, Long.toString(cell.expiresAtMillis()));
         }
         return status == 200 ? withValue(answer, cell, headers) : answer;
     }
@@ -208,9 +208,7 @@ final class KeyResponses {
                                     Siblings retryContext,
                                     _) ->
                             ProblemException.retryLater(whyFailed(outcome))
-                                    .header(
-                                            NodeClient.CONTEXT_HEADER,
-                                            context(request, retryContext))
+                                    .header(KeyHeaders.CONTEXT, context(request, retryContext))
                                     .withQuorum(needed, acks)
                                     .withOutcome(
                                             RequestOutcome.INDETERMINATE,
@@ -218,9 +216,7 @@ final class KeyResponses {
                                     .toResponse();
                     case WriteOutcome.DiskFull(int acks, int needed, Siblings retryContext, _) ->
                             new ProblemException(status(outcome), whyFailed(outcome))
-                                    .header(
-                                            NodeClient.CONTEXT_HEADER,
-                                            context(request, retryContext))
+                                    .header(KeyHeaders.CONTEXT, context(request, retryContext))
                                     .withQuorum(needed, acks)
                                     .withOutcome(
                                             RequestOutcome.INDETERMINATE,
@@ -305,7 +301,7 @@ final class KeyResponses {
                     .append('=')
                     .append(replica.answer().word());
         }
-        return answer.header(NodeClient.REPLICAS_HEADER, summary.toString())
+        return answer.header(KeyHeaders.REPLICAS, summary.toString())
                 .header("Dynamo-Consistency", strict ? "strict" : "sloppy");
     }
 }

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.KeyApiDescription;
-import dev.minidynamo.client.KeyLimits;
+import dev.minidynamo.api.KeyApiDescription;
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.EventLoopCaller;

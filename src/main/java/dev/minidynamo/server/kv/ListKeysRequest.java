@@ -1,8 +1,8 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.KeyPage;
-import dev.minidynamo.client.ValueFields;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.ReadOutcome;
@@ -41,7 +41,7 @@ public final class SiblingResponses {
             return ContextCodec.decode(key, text);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
-                    NodeClient.CONTEXT_HEADER
+                    KeyHeaders.CONTEXT
                             + " "
                             + e.getMessage()
                             + "; send the one from a read of this key");

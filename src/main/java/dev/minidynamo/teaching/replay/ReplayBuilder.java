@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER;
 
-import dev.minidynamo.client.VisibleKeyText;
+import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;

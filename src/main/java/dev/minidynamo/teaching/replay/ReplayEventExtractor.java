@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.client.VisibleKeyText;
+import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.minidynamo.client.InvalidInputException;
-import dev.minidynamo.client.KeyLimits;
-import dev.minidynamo.client.KeyLine;
-import dev.minidynamo.client.KeySource;
-import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;

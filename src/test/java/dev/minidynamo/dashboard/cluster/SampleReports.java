@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.NodeReport;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

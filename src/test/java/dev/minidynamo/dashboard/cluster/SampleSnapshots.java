@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;

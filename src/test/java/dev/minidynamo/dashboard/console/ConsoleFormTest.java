@@ -6,7 +6,7 @@ import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;

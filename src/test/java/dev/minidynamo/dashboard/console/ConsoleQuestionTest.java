@@ -4,7 +4,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 

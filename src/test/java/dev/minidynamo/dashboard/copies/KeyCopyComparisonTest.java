@@ -2,10 +2,10 @@ package dev.minidynamo.dashboard.copies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

@@ -2,12 +2,12 @@ package dev.minidynamo.dashboard.copies;
 
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Change;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Change;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

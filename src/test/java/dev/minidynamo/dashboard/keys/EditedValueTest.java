@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.store.model.Cell;
 
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.ValueTextDecoder;
+import dev.minidynamo.api.ValueTextDecoder;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;

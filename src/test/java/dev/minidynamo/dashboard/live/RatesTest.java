@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;

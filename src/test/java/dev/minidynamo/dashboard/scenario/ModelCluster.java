@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.client.KeyReplicasReport;
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.KeyReplicasReport;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;

@@ -2,7 +2,7 @@ package dev.minidynamo.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.LogStatus;

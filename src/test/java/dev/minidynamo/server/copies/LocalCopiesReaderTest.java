@@ -7,10 +7,10 @@ import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 
-import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.HintPage;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.Node;

@@ -2,8 +2,8 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;

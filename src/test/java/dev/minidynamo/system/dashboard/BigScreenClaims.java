@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.LocalCopiesReport;
-import dev.minidynamo.client.LocalCopiesReport.Hint;
-import dev.minidynamo.client.LocalCopiesReport.KeyState;
-import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.api.CellPreview;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.LocalCopiesReport.Hint;
+import dev.minidynamo.api.LocalCopiesReport.KeyState;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.system.support.RealCluster;
 
 import org.springframework.web.util.HtmlUtils;

@@ -11,8 +11,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 
-import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;

@@ -14,10 +14,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 
-import dev.minidynamo.client.EncodedKey;
-import dev.minidynamo.client.KeyExport;
-import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;

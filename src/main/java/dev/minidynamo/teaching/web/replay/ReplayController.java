@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.web.replay;
 
-import dev.minidynamo.client.EncodedKey;
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.store.model.Key;

@@ -1,0 +1,38 @@
+package dev.minidynamo.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * {@code POST /kv}: one result for each line, in their order. If a line has failed, the same field
+ * is part of a problem document.
+ *
+ * @param line the line that is not valid, if the whole batch was refused because of it
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record BatchResponse(@Nullable List<Result> results, @Nullable Integer line) {
+
+    /**
+     * The result of one line. After a get, it also has the fields of {@link ValueFields}.
+     *
+     * @param status the status that the single request would have had
+     * @param context for a cart, what the header {@code Dynamo-Context} would have been
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Result(
+            @Nullable String key,
+            @Nullable String keyEncoded,
+            int status,
+            RequestOutcome outcome,
+            @Nullable String detail,
+            @Nullable String version,
+            @Nullable String context,
+            @Nullable String value,
+            byte @Nullable [] valueBase64,
+            @Nullable String contentType,
+            @Nullable Long expiresAtMillis,
+            @Nullable List<ValueFields> values) {}
+}

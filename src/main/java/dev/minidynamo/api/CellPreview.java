@@ -1,0 +1,78 @@
+package dev.minidynamo.api;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.version.CellMerge;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * A cell with only the beginning of each value, and with the versions that are needed to compare it
+ * with other copies. {@code floor} and {@code seen} are those of {@link Siblings}.
+ *
+ * @param values empty if the key is deleted
+ * @param unreadable whether the node could not read the record, so that only its version is known
+ */
+public record CellPreview(
+        Version floor, List<Version> seen, List<Value> values, boolean unreadable) {
+
+    /** Enough to recognise a value, while a report with many keys stays small. */
+    public static final int MAX_CHARACTERS = 40;
+
+    /**
+     * One value.
+     *
+     * @param text its beginning; null if the value is not text, or was too large to be read
+     * @param repeated whether another sibling says the same, so that readers get only that one
+     */
+    public record Value(
+            Version version, @Nullable String text, int bytes, boolean expired, boolean repeated) {}
+
+    /** Returns the preview of a cell, as a reader at {@code nowMillis} would see it. */
+    public static CellPreview of(Cell cell, long nowMillis) {
+        Siblings siblings = Siblings.of(cell);
+        List<Cell.Live> shown = siblings.shownAt(nowMillis);
+        List<Value> values =
+                siblings.values().stream()
+                        .map(live -> value(live, live.isDeadAt(nowMillis), shown.contains(live)))
+                        .toList();
+        return new CellPreview(siblings.floor(), siblings.seen(), values, false);
+    }
+
+    private static Value value(Cell.Live live, boolean expired, boolean shown) {
+        String text = expired ? null : ValueTextDecoder.decode(live.value(), live.contentType());
+        return new Value(
+                live.version(),
+                text == null ? null : ValueTextDecoder.truncate(text, MAX_CHARACTERS),
+                live.valueBytes(),
+                expired,
+                !expired && !shown);
+    }
+
+    /** Returns the values that a reader gets. */
+    public List<Value> alive() {
+        return values.stream().filter(value -> !value.expired && !value.repeated).toList();
+    }
+
+    /** Returns the version of the newest write that the cell includes. */
+    public Version version() {
+        return new Siblings(floor, seen, List.of()).version();
+    }
+
+    /** Whether merging {@code other} into this cell would change nothing. */
+    public boolean includes(CellPreview other) {
+        return CellMerge.includes(withoutContents(), other.withoutContents());
+    }
+
+    private Cell withoutContents() {
+        List<Cell.Live> empty =
+                values.stream()
+                        .map(value -> new Cell.Live(value.version, new byte[0], "", Cell.NEVER))
+                        .toList();
+        Siblings siblings = new Siblings(floor, seen, empty);
+        return CellMerge.join(siblings, siblings); // the form in which a merge returns it
+    }
+}

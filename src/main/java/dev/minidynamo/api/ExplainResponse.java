@@ -1,0 +1,76 @@
+package dev.minidynamo.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * The answer to a request with {@code explain=true}: what each replica did.
+ *
+ * @param detail the reason if the node refused the request without asking a replica; most of the
+ *     other fields are then missing
+ * @param hinted the primaries for which a hint was stored
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ExplainResponse(
+        @Nullable String detail,
+        @JsonUnwrapped KeyPlacement place,
+        String mode,
+        int required,
+        @Nullable String consistency,
+        long latencyMicros,
+        @Nullable RequestOutcome outcome,
+        @Nullable String why,
+        @Nullable Integer acknowledged,
+        @Nullable String contentType,
+        @Nullable Long valueBytes,
+        byte @Nullable [] valueBase64,
+        @Nullable Long expiresAtMillis,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiblingValue> siblings,
+        @Nullable String context,
+        @Nullable String version,
+        @Nullable String writer,
+        @Nullable Long writtenAtMillis,
+        List<Replica> replicas,
+        List<Round> rounds,
+        List<String> hinted,
+        List<String> repaired) {
+
+    @SuppressWarnings("NullAway") // Jackson passes null for a missing list
+    public ExplainResponse {
+        siblings = siblings == null ? List.of() : siblings;
+        replicas = replicas == null ? List.of() : replicas;
+        hinted = hinted == null ? List.of() : hinted;
+        rounds = rounds == null ? List.of(new Round("", 0, replicas)) : rounds;
+    }
+
+    /**
+     * One round of requests. In the round {@code ask}, replicas return what they store, or an owner
+     * adds the write to its siblings. In the round {@code store}, replicas store the resulting
+     * cell.
+     */
+    public record Round(String round, int required, List<Replica> replicas) {}
+
+    /**
+     * The answer of one node. {@code standsFor} is the primary that the node replaced as a
+     * fallback, or null.
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Replica(
+            String node,
+            @Nullable String standsFor,
+            String answer,
+            @Nullable String version,
+            long elapsedMicros,
+            @Nullable String detail) {
+
+        public Kind kind() {
+            return Kind.ofWord(answer);
+        }
+    }
+}

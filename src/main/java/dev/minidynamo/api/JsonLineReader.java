@@ -1,0 +1,337 @@
+package dev.minidynamo.api;
+
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Reads and checks the lines of an export or of a batch. Also accepts what other programs make of
+ * them: UTF-16 (PowerShell), JSON arrays, and objects that span several lines.
+ */
+public final class JsonLineReader implements KeySource {
+
+    /** September 2001. An earlier expiry is a time in seconds, or stands for "never". */
+    private static final long MIN_EXPIRY_MILLIS = 1_000_000_000_000L;
+
+    /** The largest value as Base64, with line breaks. */
+    private static final int MAX_TEXT_CHARS = KeyLimits.MAX_VALUE_BYTES * 3 / 2;
+
+    /** Several times what a cart can hold after a network split. */
+    private static final int MAX_VALUES = 10_000;
+
+    /** A cart has 8 MiB at most. */
+    private static final long MAX_LINE_BYTES = 2L * KeyLimits.MAX_VALUE_BYTES;
+
+    private static final JsonFactory JSON =
+            JsonFactory.builder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder().maxStringLength(MAX_TEXT_CHARS).build())
+                    .build();
+
+    private static final Pattern ENCODED = Pattern.compile("(?:[A-Za-z0-9._~-]|%\\p{XDigit}{2})++");
+
+    private static final String EXAMPLE =
+            "each line must be an object such as {\"key\":\"a\",\"value\":\"1\"}, without a comma"
+                    + " at the end.";
+
+    /** The fields of an export's line. */
+    public static final Set<String> EXPORT_FIELDS =
+            Set.of(
+                    "key",
+                    "keyEncoded",
+                    "value",
+                    "valueBase64",
+                    "contentType",
+                    "expiresAtMillis",
+                    "values");
+
+    private final InputStream in;
+    private final boolean batch;
+    private @Nullable JsonParser opened;
+    private boolean inArray;
+    private int line = 1;
+
+    private JsonLineReader(InputStream in, boolean batch) {
+        this.in = in;
+        this.batch = batch;
+    }
+
+    /** Returns a reader of lines that store values. */
+    public static JsonLineReader ofExport(InputStream in) {
+        return new JsonLineReader(in, false);
+    }
+
+    /**
+     * Returns a reader that also knows the fields {@code get}, {@code delete} and {@code context}.
+     */
+    public static JsonLineReader ofBatch(InputStream in) {
+        return new JsonLineReader(in, true);
+    }
+
+    @Override
+    public int line() {
+        return line;
+    }
+
+    @Override
+    public @Nullable KeyLine next() throws IOException {
+        boolean inLine = false;
+        try {
+            JsonParser parser =
+                    opened == null ? JSON.createParser(ObjectReadContext.empty(), in) : opened;
+            opened = parser;
+            JsonToken token = parser.nextToken();
+            while (token == (inArray ? JsonToken.END_ARRAY : JsonToken.START_ARRAY)) {
+                inArray = !inArray;
+                token = parser.nextToken();
+            }
+            if (token == null) {
+                return null;
+            }
+            line = parser.currentTokenLocation().getLineNr();
+            inLine = true;
+            return read(parser, /* nested= */ false).toLine();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (StreamConstraintsException e) {
+            throw tooLarge();
+        } catch (JacksonException e) {
+            line = inLine || e.getLocation() == null ? line : e.getLocation().getLineNr();
+            String reason = reasonOf(e);
+            if (!inLine && reason.contains("'INCOMPLETE'")) {
+                throw new InvalidInputException("the export that wrote this file broke off here.");
+            }
+            throw new InvalidInputException(
+                    inLine ? "invalid JSON: " + reason + "." : reason + "; " + EXAMPLE);
+        }
+    }
+
+    /** Omits the list of all tokens that JSON allows at a place, which follows a colon. */
+    public static String reasonOf(JacksonException invalid) {
+        return invalid.getOriginalMessage().split(": ", 2)[0];
+    }
+
+    static InvalidInputException tooLarge() {
+        return new InvalidInputException(
+                "the entry is too large; a value has at most "
+                        + KeyLimits.MAX_VALUE_BYTES
+                        + " bytes.");
+    }
+
+    /** The fields of a line, or of one of its {@code values}. */
+    private static final class Fields {
+
+        @Nullable String key;
+        @Nullable String keyEncoded;
+        byte @Nullable [] bytes;
+        @Nullable String contentType;
+        long expiresAtMillis = Cell.NEVER;
+        @Nullable List<ValueToWrite> values;
+        String context = "";
+        boolean json;
+        boolean get;
+        boolean delete;
+
+        void setBytes(byte[] value) {
+            if (bytes != null) {
+                throw needsValue();
+            }
+            bytes = value;
+        }
+
+        ValueToWrite toValue() {
+            if (bytes == null) {
+                throw needsValue();
+            }
+            boolean typed = contentType != null && !contentType.isBlank();
+            String usual = json ? "application/json" : Cell.DEFAULT_CONTENT_TYPE;
+            String type = typed ? String.valueOf(contentType).strip() : usual;
+            if (typed && !KeyLimits.isContentType(type)) {
+                throw new InvalidInputException(
+                        "\"contentType\" must be at most 255 characters of printable ASCII.");
+            }
+            return new ValueToWrite(bytes, type, 0, expiresAtMillis);
+        }
+
+        KeyLine toLine() {
+            byte[] name = keyBytes();
+            boolean stores = bytes != null || values != null;
+            if ((get && delete) || ((get || delete) && stores) || (get && !context.isEmpty())) {
+                throw new InvalidInputException(
+                        "a line can only store, delete or get its key, and a get has no context.");
+            }
+            if (get || delete) {
+                return (get ? KeyLine.get(name) : KeyLine.delete(name)).replacing(context);
+            }
+            if (values != null && (bytes != null || values.isEmpty())) {
+                throw needsValue();
+            }
+            List<ValueToWrite> all = values == null ? List.of(toValue()) : values;
+            return new KeyLine(KeyLine.Action.PUT, name, all, context);
+        }
+
+        private byte[] keyBytes() {
+            if (key != null && keyEncoded == null) {
+                return checkedKey(utf8(key));
+            }
+            if (key == null && keyEncoded != null && ENCODED.matcher(keyEncoded).matches()) {
+                return checkedKey(EncodedKey.decode(keyEncoded));
+            }
+            throw new InvalidInputException(
+                    "a line needs a \"key\", or a \"keyEncoded\" that is percent-encoded.");
+        }
+
+        private static InvalidInputException needsValue() {
+            return new InvalidInputException(
+                    "a line needs a \"value\", a \"valueBase64\" or \"values\".");
+        }
+    }
+
+    /** Returns a key; throws an {@link InvalidInputException} if it is empty or too long. */
+    public static byte[] checkedKey(byte[] key) {
+        if (key.length == 0 || key.length > Key.MAX_BYTES) {
+            throw new InvalidInputException(
+                    "the key has " + key.length + " bytes; it must have 1 to 1,024.");
+        }
+        return key;
+    }
+
+    private Fields read(JsonParser parser, boolean nested) {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            throw new InvalidInputException(
+                    nested ? "\"values\" is not a list of values." : EXAMPLE);
+        }
+        Fields fields = new Fields();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            if (parser.nextToken() != JsonToken.VALUE_NULL) {
+                readField(parser, name, fields, nested);
+            }
+        }
+        return fields;
+    }
+
+    private void readField(JsonParser parser, String name, Fields fields, boolean nested) {
+        switch (name) {
+            case "key" -> fields.key = text(parser, name);
+            case "keyEncoded" -> fields.keyEncoded = text(parser, name);
+            case "value" -> {
+                fields.json = parser.currentToken().isStructStart();
+                fields.setBytes(
+                        fields.json ? JsonCopy.of(parser, (_, _) -> {}) : utf8(parser.getString()));
+            }
+            case "valueBase64" -> fields.setBytes(base64(parser));
+            case "contentType" -> fields.contentType = text(parser, name);
+            case "expiresAtMillis" -> fields.expiresAtMillis = expiry(parser);
+            case String list when list.equals("values") && !nested ->
+                    fields.values = values(parser);
+            case String get when get.equals("get") && batch -> fields.get = flag(parser, name);
+            case String delete when delete.equals("delete") && batch ->
+                    fields.delete = flag(parser, name);
+            case String context when context.equals("context") && batch ->
+                    fields.context = text(parser, name);
+            default ->
+                    throw new InvalidInputException(
+                            "the field \""
+                                    + ValueTextDecoder.truncate(name, 100)
+                                    + "\" is unknown.");
+        }
+    }
+
+    private List<ValueToWrite> values(JsonParser parser) {
+        if (parser.currentToken() != JsonToken.START_ARRAY) {
+            throw new InvalidInputException("\"values\" is not a list of values.");
+        }
+        List<ValueToWrite> values = new ArrayList<>();
+        long bytes = 0;
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            values.add(read(parser, /* nested= */ true).toValue());
+            bytes += values.getLast().bytes().length;
+            if (values.size() > MAX_VALUES || bytes > MAX_LINE_BYTES) {
+                throw new InvalidInputException("\"values\" has more than any cart can hold.");
+            }
+        }
+        return values;
+    }
+
+    /** Returns a string, or a number or boolean as it is written. */
+    private static String text(JsonParser parser, String field) {
+        if (!parser.currentToken().isScalarValue()) {
+            throw new InvalidInputException("\"" + field + "\" is not a text.");
+        }
+        return parser.getString();
+    }
+
+    private static boolean flag(JsonParser parser, String field) {
+        if (!parser.currentToken().isBoolean()) {
+            throw new InvalidInputException("\"" + field + "\" is not true or false.");
+        }
+        return parser.currentToken() == JsonToken.VALUE_TRUE;
+    }
+
+    /** Reads Base64 in the standard and the URL-safe alphabet, with or without padding. */
+    private static byte[] base64(JsonParser parser) {
+        String urlSafe = text(parser, "valueBase64").replace('+', '-').replace('/', '_');
+        try {
+            return Base64.getUrlDecoder().decode(StringUtils.trimAllWhitespace(urlSafe));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("\"valueBase64\" is not Base64.");
+        }
+    }
+
+    private static long expiry(JsonParser parser) {
+        long millis;
+        try {
+            boolean fraction = parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT;
+            millis = fraction ? (long) parser.getDoubleValue() : Long.parseLong(parser.getString());
+        } catch (NumberFormatException e) {
+            throw new InvalidInputException(
+                    "\"expiresAtMillis\" is not a time in milliseconds since 1970.");
+        }
+        if (millis < MIN_EXPIRY_MILLIS) {
+            throw new InvalidInputException(
+                    ("\"expiresAtMillis\" is %d, which is before 2001. It counts milliseconds"
+                                    + " since 1970, not seconds; leave it out if the value does"
+                                    + " not expire.")
+                            .formatted(millis));
+        }
+        if (millis - System.currentTimeMillis() > KeyLimits.MAX_TTL_SECONDS * 1000) {
+            throw new InvalidInputException("\"expiresAtMillis\" is more than ten years from now.");
+        }
+        return millis;
+    }
+
+    /**
+     * Encodes a text. Refuses unpaired surrogates, which Java would replace with question marks.
+     */
+    public static byte[] utf8(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))
+                    && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
+                throw new InvalidInputException(
+                        "a text contains an unpaired surrogate, such as \\ud83d.");
+            }
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.minidynamo.api;
+
+import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.NodeStatus.ClockStatus;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreStatus;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * {@code /debug/status}: the state of a node.
+ *
+ * @param version null if the node does not report it
+ * @param commit the commit of the node's build; null if it is unknown
+ * @param ringEpoch the epoch of the ring, which grows with each change
+ * @param links the active link faults, by peer
+ * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
+ *     because some of their data may be missing; each as its first and last partition
+ * @param mode the mode of requests that name none; null if the node has an older version
+ * @param disk null if the node has an older version
+ */
+public record NodeReport(
+        NodeId node,
+        String cluster,
+        @Nullable String version,
+        @Nullable String commit,
+        long startedMillis,
+        boolean synchronised,
+        String ringFingerprint,
+        long ringEpoch,
+        ClockStatus clock,
+        StoreStatus store,
+        HintStatus hints,
+        AntiEntropyStatus antiEntropy,
+        CoordinatorStatus coordinator,
+        FailureDetectorStatus peers,
+        List<NodeProblem> problems,
+        List<NodeEvent> events,
+        Map<String, Link> links,
+        @Nullable List<List<Integer>> pendingPartitions,
+        @Nullable String mode,
+        @Nullable DiskSpace disk) {
+
+    public NodeReport {
+        problems = Objects.requireNonNullElse(problems, List.of()); // Older nodes do not send it.
+    }
+
+    /** The file system that has the node's data folder. */
+    public record DiskSpace(long freeBytes, long totalBytes) {}
+
+    /** A fault on the link to a peer. */
+    public record Link(boolean drop, int delayMillis, int lossPercent, long leftMillis) {
+
+        public static final Link CUT = new Link(true, 0, 0, 0);
+    }
+
+    /** Returns the version that the node runs, or null if it does not report one. */
+    public @Nullable BuildVersion build() {
+        return version == null ? null : new BuildVersion(version, commit);
+    }
+
+    /** Returns the ranges of set bits, each as its first and last bit. */
+    public static List<List<Integer>> ranges(BitSet bits) {
+        List<List<Integer>> ranges = new ArrayList<>();
+        for (int first = bits.nextSetBit(0); first >= 0; ) {
+            int end = bits.nextClearBit(first);
+            ranges.add(List.of(first, end - 1));
+            first = bits.nextSetBit(end);
+        }
+        return ranges;
+    }
+
+    /** Returns the partitions that the node owns but may not answer for yet. */
+    public BitSet pending() {
+        BitSet pending = new BitSet();
+        if (pendingPartitions != null) { // nodes of older versions do not send it
+            pendingPartitions.forEach(range -> pending.set(range.getFirst(), range.getLast() + 1));
+        }
+        return pending;
+    }
+
+    /** Returns the members that are down, and from which this node may need data to catch up. */
+    public List<NodeId> waitsFor() {
+        return antiEntropy.waitsFor();
+    }
+
+    public long hintsFor(String target) {
+        return hints.targets().stream()
+                .filter(status -> status.target().value().equals(target))
+                .mapToLong(HintStatus.Target::count)
+                .sum();
+    }
+
+    /**
+     * Returns how many keys differed between this node and its peers, in the last comparison with
+     * each peer.
+     */
+    public long differing() {
+        return antiEntropy.peers().stream().mapToLong(AntiEntropyStatus.Peer::differing).sum();
+    }
+
+    /** Whether this node suspects or believes that a peer is down. */
+    public boolean suspects(String peer) {
+        return liveness(peers, peer) != Liveness.UP;
+    }
+
+    /** Whether this node believes that a peer is down. */
+    public boolean considersDown(String peer) {
+        return liveness(peers, peer) == Liveness.DOWN;
+    }
+
+    /** Returns the state of a peer as a node sees it; a node sees itself as up. */
+    public static Liveness liveness(FailureDetectorStatus failureDetector, String peer) {
+        return failureDetector.peers().stream()
+                .filter(status -> status.id().value().equals(peer))
+                .map(FailureDetectorStatus.Peer::liveness)
+                .findFirst()
+                .orElse(Liveness.UP);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.minidynamo.api;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Decodes a value to the text that its client meant. */
+public final class ValueTextDecoder {
+
+    private static final Pattern CHARSET =
+            Pattern.compile(";\\s*charset=\"?([^\\s\";]+)", Pattern.CASE_INSENSITIVE);
+
+    private ValueTextDecoder() {}
+
+    /**
+     * Decodes a value by the charset of its content type, or as UTF-8 if that names none. Returns
+     * null if the value is not text: the charset is unknown, the bytes are not valid in it, or they
+     * include control characters other than tabs and line ends.
+     */
+    public static @Nullable String decode(byte[] value, @Nullable String contentType) {
+        try {
+            Charset charset = charsetOf(contentType);
+            String text = charset.newDecoder().decode(ByteBuffer.wrap(value)).toString();
+            return text.chars().anyMatch(ValueTextDecoder::isControl) ? null : text;
+        } catch (CharacterCodingException | IllegalArgumentException notText) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the charset of a content type, or UTF-8 if it names none. Throws {@link
+     * IllegalArgumentException} for an unknown charset.
+     */
+    public static Charset charsetOf(@Nullable String contentType) {
+        Matcher named = CHARSET.matcher(contentType == null ? "" : contentType);
+        return named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
+    }
+
+    private static boolean isControl(int c) {
+        return Character.isISOControl(c) && c != '\t' && c != '\n' && c != '\r';
+    }
+
+    /** Cuts a text to at most {@code max} characters, of which the last is then an ellipsis. */
+    public static String truncate(String text, int max) {
+        return text.codePointCount(0, text.length()) <= max
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
+    }
+}

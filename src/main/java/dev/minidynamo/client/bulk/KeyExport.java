@@ -1,0 +1,70 @@
+package dev.minidynamo.client.bulk;
+
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.model.Key;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One export, by the command or the dashboard: all keys with a prefix, and their values. */
+public final class KeyExport {
+
+    /** Ends an export that has failed. It is not JSON, so no reader takes the file for complete. */
+    public static final String BROKEN_OFF = "INCOMPLETE: the export broke off here.\n";
+
+    private final KeyClient client;
+    private final KeyQuery query;
+
+    public KeyExport(KeyClient client, KeyQuery query) {
+        this.client = client;
+        this.query = query;
+    }
+
+    /**
+     * Passes a line for each key to {@code output}, in key order and on the calling thread. Throws
+     * a {@link ClientException} if a key cannot be listed or read.
+     */
+    public void run(byte[] prefix, Consumer<KeyLine> output) {
+        Consumer<KeyLine> unlessGone =
+                line -> {
+                    if (!line.values().isEmpty()) {
+                        output.accept(line);
+                    }
+                };
+        try (OrderedExecutor<KeyLine> reads = new OrderedExecutor<>(unlessGone)) {
+            new KeyLister(client, query.withValues())
+                    .forEachPage(
+                            prefix,
+                            page -> {
+                                page.forEach(entry -> export(entry, reads, output));
+                                reads.finish();
+                            });
+        }
+    }
+
+    /** The page of an older release has no values, so each of its keys is read. */
+    private void export(
+            KeyPage.Entry entry, OrderedExecutor<KeyLine> reads, Consumer<KeyLine> output) {
+        byte[] key = entry.keyBytes();
+        List<ValueToWrite> values = entry.toValues();
+        if (values.isEmpty()) {
+            reads.submit(Key.of(key), entry.valueBytes(), () -> read(key));
+        } else {
+            output.accept(new KeyLine(KeyLine.Action.PUT, key, values, ""));
+        }
+    }
+
+    private KeyLine read(byte[] key) {
+        ServerAnswer answer = client.send(KeyLine.get(key), query);
+        if (!answer.succeeded()) {
+            throw answer.refusal();
+        }
+        return new KeyLine(KeyLine.Action.PUT, key, answer.values(), "");
+    }
+}

@@ -1,0 +1,321 @@
+package dev.minidynamo.client.bulk;
+
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ValueTextDecoder;
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * One import, by the command or the dashboard. It stores the entries of a file in parts, one after
+ * the other, and reads the next part meanwhile. An entry replaces all values of a cart, so carts
+ * are read before they are written.
+ */
+public final class KeyImport {
+
+    /** The numbers of entries by what has become of them. */
+    public record Counts(long stored, long expired, long alreadyThere) {
+
+        public static final Counts NONE = new Counts(0, 0, 0);
+
+        public long total() {
+            return stored + expired + alreadyThere;
+        }
+    }
+
+    private enum Fate {
+        STORED,
+        EXPIRED,
+        ALREADY_THERE,
+        /** A write has failed, and may still take effect. */
+        UNKNOWN,
+        NOT_STORED
+    }
+
+    /** An entry of the file on its way to the cluster. */
+    private static final class Entry {
+
+        final int line;
+        final boolean isRead;
+        KeyLine request;
+        Fate fate = Fate.NOT_STORED;
+        @Nullable ClientException failure;
+
+        Entry(KeyLine request, int line, boolean isRead) {
+            this.request = request;
+            this.line = line;
+            this.isRead = isRead;
+        }
+    }
+
+    private final BatchSender sender;
+    private final boolean onlyMissing;
+    private final Consumer<Counts> progress;
+    private volatile Counts counts = Counts.NONE;
+
+    /**
+     * @param onlyMissing whether keys that exist keep their values
+     * @param progress is called after each part, on another thread
+     */
+    public KeyImport(
+            KeyClient client, KeyQuery query, boolean onlyMissing, Consumer<Counts> progress) {
+        this.sender = new BatchSender(client, query);
+        this.onlyMissing = onlyMissing;
+        this.progress = progress;
+    }
+
+    /**
+     * Stores all entries up to the end of the file.
+     *
+     * @throws ClientException if an entry is invalid or cannot be stored. The message says which
+     *     one it is, and what is stored.
+     * @throws IOException if the file cannot be read; the entries that were read are stored
+     */
+    public Counts run(KeySource file) throws IOException {
+        ExecutorService thread = Executors.newSingleThreadExecutor();
+        try {
+            new Reading(thread).readAll(file);
+            return counts;
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
+    /** Cuts the file into parts, and passes each to the thread that stores it. */
+    private final class Reading {
+
+        private final ExecutorService thread;
+        private Future<?> storing = CompletableFuture.completedFuture(null);
+        private List<Entry> part = new ArrayList<>();
+        private final Set<Key> keysToRead = new HashSet<>();
+        private long bytes;
+
+        Reading(ExecutorService thread) {
+            this.thread = thread;
+        }
+
+        void readAll(KeySource file) throws IOException {
+            try {
+                for (KeyLine line = file.next(); line != null; line = file.next()) {
+                    add(line, file.line());
+                }
+                finish();
+            } catch (InvalidInputException invalid) {
+                finish();
+                throw new ClientException(
+                        ClientException.Kind.INVALID,
+                        "stopped at line %d: %s %s"
+                                .formatted(
+                                        file.line(),
+                                        invalid.sentence(),
+                                        whatIsStored(null, List.of())));
+            } catch (IOException unreadable) {
+                finish();
+                throw unreadable;
+            }
+        }
+
+        private void add(KeyLine request, int line) {
+            boolean isRead = onlyMissing || sender.mayBeCart(request.key());
+            // The read for a repeated key has to find what the earlier entry has stored.
+            if (isRead && keysToRead.contains(Key.of(request.key()))) {
+                pass();
+            }
+            if (isRead) {
+                keysToRead.add(Key.of(request.key()));
+            }
+            part.add(new Entry(request, line, isRead));
+            bytes += request.bytes();
+            if (bytes > BatchSender.BYTES_PER_BATCH * 4L) {
+                finish(); // The memory may have no room for a second large value.
+            } else if (part.size() == BatchSender.LINES_PER_BATCH
+                    || bytes > BatchSender.BYTES_PER_BATCH) {
+                pass();
+            }
+        }
+
+        private void pass() {
+            OrderedExecutor.resultOf(storing);
+            List<Entry> full = part;
+            storing = thread.submit(() -> store(full));
+            part = new ArrayList<>();
+            keysToRead.clear();
+            bytes = 0;
+        }
+
+        private void finish() {
+            pass();
+            OrderedExecutor.resultOf(storing);
+        }
+    }
+
+    // ---- storing one part
+
+    private void store(List<Entry> part) {
+        long nowMillis = System.currentTimeMillis();
+        for (Entry entry : part) {
+            entry.request = entry.request.aliveAt(nowMillis);
+            entry.fate = entry.request.values().isEmpty() ? Fate.EXPIRED : Fate.NOT_STORED;
+        }
+        readFirst(part);
+        write(part);
+        checkThatAllValuesAreKept(part);
+        int done = 0;
+        while (done < part.size() && part.get(done).failure == null) {
+            done++;
+        }
+        count(part.subList(0, done));
+        if (done < part.size()) {
+            throw stopped(part.subList(done, part.size()));
+        }
+        progress.accept(counts);
+    }
+
+    /** Returns the entries that match, up to the first one that has failed. */
+    private static List<Entry> select(List<Entry> part, Predicate<Entry> wanted) {
+        return part.stream().takeWhile(entry -> entry.failure == null).filter(wanted).toList();
+    }
+
+    private void read(List<Entry> entries, BiConsumer<Entry, LineResult> onSuccess) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        List<LineResult> results =
+                sender.send(
+                        entries.stream().map(entry -> KeyLine.get(entry.request.key())).toList());
+        for (int i = 0; i < entries.size(); i++) {
+            if (!results.get(i).succeeded()) {
+                entries.get(i).failure = results.get(i).failure();
+                return;
+            }
+            onSuccess.accept(entries.get(i), results.get(i));
+        }
+    }
+
+    private void readFirst(List<Entry> part) {
+        read(
+                select(part, entry -> entry.isRead && entry.fate == Fate.NOT_STORED),
+                (entry, present) -> {
+                    entry.request = entry.request.replacing(present.context());
+                    if (onlyMissing && present.outcome() == RequestOutcome.FOUND) {
+                        entry.fate = Fate.ALREADY_THERE;
+                    }
+                });
+    }
+
+    private void write(List<Entry> part) {
+        List<Entry> entries = select(part, entry -> entry.fate == Fate.NOT_STORED);
+        if (entries.isEmpty()) {
+            return;
+        }
+        List<LineResult> results =
+                sender.send(
+                        entries.stream()
+                                .flatMap(entry -> entry.request.requests().stream())
+                                .toList());
+        int next = 0;
+        for (Entry entry : entries) {
+            int values = entry.request.values().size();
+            decide(entry, results.subList(next, next + values));
+            next += values;
+        }
+    }
+
+    private static void decide(Entry entry, List<LineResult> ofValues) {
+        boolean anyStored = false;
+        boolean allSucceeded = true;
+        boolean mayTakeEffect = false;
+        for (LineResult result : ofValues) {
+            anyStored |= result.outcome() == RequestOutcome.WRITTEN;
+            allSucceeded &= result.succeeded();
+            mayTakeEffect |= result.mayTakeEffect();
+            entry.failure = entry.failure == null ? result.failure() : entry.failure;
+        }
+        if (allSucceeded) {
+            entry.fate = anyStored ? Fate.STORED : Fate.EXPIRED;
+        } else if (anyStored || mayTakeEffect) {
+            entry.fate = Fate.UNKNOWN;
+        }
+    }
+
+    /** Only the answer for a cart has a context. */
+    private void checkThatAllValuesAreKept(List<Entry> part) {
+        read(
+                select(
+                        part,
+                        entry -> entry.fate == Fate.STORED && entry.request.values().size() > 1),
+                (entry, stored) -> {
+                    if (stored.context().isEmpty()) {
+                        entry.failure =
+                                new ClientException(
+                                        ClientException.Kind.INVALID,
+                                        "this cluster keeps only the last of the key's "
+                                                + entry.request.values().size()
+                                                + " values; to keep all, add a prefix of the key to"
+                                                + " siblings in nodes.json");
+                    }
+                });
+    }
+
+    private void count(List<Entry> entries) {
+        counts =
+                new Counts(
+                        counts.stored + number(entries, Fate.STORED),
+                        counts.expired + number(entries, Fate.EXPIRED),
+                        counts.alreadyThere + number(entries, Fate.ALREADY_THERE));
+    }
+
+    private static long number(List<Entry> entries, Fate fate) {
+        return entries.stream().filter(entry -> entry.fate == fate).count();
+    }
+
+    // ---- the message of a failure
+
+    /** Returns the exception for the first of these entries, which has failed. */
+    private ClientException stopped(List<Entry> rest) {
+        Entry failed = rest.getFirst();
+        ClientException cause = Objects.requireNonNull(failed.failure);
+        return new ClientException(
+                cause.kind(),
+                "stopped at line %d: %s %s"
+                        .formatted(
+                                failed.line,
+                                cause.sentence(),
+                                whatIsStored(failed, rest.subList(1, rest.size()))));
+    }
+
+    private String whatIsStored(@Nullable Entry failed, List<Entry> later) {
+        StringBuilder text = new StringBuilder("That is entry " + (counts.total() + 1));
+        if (failed != null) {
+            String key = ValueTextDecoder.truncate(Key.of(failed.request.key()).toString(), 100);
+            text.append(", with the key ").append(key);
+            text.append(failed.fate == Fate.UNKNOWN ? ", which may still be stored" : "");
+        }
+        long skipped = counts.total() - counts.stored;
+        text.append(". Stored before it: ").append(counts.stored);
+        text.append(skipped == 0 ? "" : ", skipped: " + skipped);
+        text.append(". Stored after it: ").append(number(later, Fate.STORED));
+        long unknown = number(later, Fate.UNKNOWN);
+        return text.append(unknown == 0 ? "." : ", and perhaps " + unknown + " more.").toString();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.minidynamo.client.bulk;
+
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.client.AnswerReader;
+import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
+
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/** Goes through the keys that begin with a prefix, in key order, page by page (P15). */
+public final class KeyLister {
+
+    /** The first page is short, so that the first keys appear at once. */
+    private static final int FIRST_PAGE_KEYS = 1_000;
+
+    private static final int MIN_PAGE_KEYS = 100;
+
+    /** A page is requested while the previous one is processed, unless its values exceed this. */
+    private static final long MAX_BYTES_TO_READ_AHEAD = 2 << 20;
+
+    private final KeyClient client;
+    private final KeyQuery query;
+
+    /** The one page that is received and parsed at a time in this process, to bound its memory. */
+    private static final Object RECEIVING = new Object();
+
+    public KeyLister(KeyClient client, KeyQuery query) {
+        this.client = client;
+        this.query = query;
+    }
+
+    /** Passes the keys of each page to {@code consumer}, on the calling thread. */
+    public void forEachPage(byte[] prefix, Consumer<List<KeyPage.Entry>> consumer) {
+        ExecutorService reader = Executors.newSingleThreadExecutor();
+        try {
+            KeyPage page = page(prefix, "", FIRST_PAGE_KEYS);
+            while (page.cursor() != null) {
+                String cursor = page.cursor();
+                // Each page makes the nodes scan their whole index, so pages are as long as they
+                // can be. But the keys beyond a page that ends early would be listed in vain.
+                int limit =
+                        Math.clamp(
+                                10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);
+                FutureTask<KeyPage> next = new FutureTask<>(() -> page(prefix, cursor, limit));
+                if (page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum()
+                        <= MAX_BYTES_TO_READ_AHEAD) {
+                    reader.execute(next);
+                }
+                consumer.accept(page.keys());
+                page = new KeyPage(List.of(), null); // frees the values
+                next.run(); // does nothing if it has begun
+                page = OrderedExecutor.resultOf(next);
+            }
+            consumer.accept(page.keys());
+        } finally {
+            reader.shutdownNow();
+        }
+    }
+
+    private KeyPage page(byte[] prefix, String cursor, int limit) {
+        synchronized (RECEIVING) {
+            ServerAnswer answer = client.list(prefix, cursor, limit, query);
+            if (!answer.succeeded()) {
+                throw answer.refusal();
+            }
+            KeyPage page = AnswerReader.page(answer.http().bytes());
+            if (page == null) {
+                throw answer.notANode();
+            }
+            return page;
+        }
+    }
+}
