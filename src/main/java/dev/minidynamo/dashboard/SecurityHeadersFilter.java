@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.dashboard.bigscreen.BigScreenController;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.config.Settings;
 

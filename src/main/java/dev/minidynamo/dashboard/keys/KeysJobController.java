@@ -1,16 +1,8 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyDeletion;
-import dev.minidynamo.dashboard.ControlFormController.Notice;
-import dev.minidynamo.dashboard.keys.FolderDeletion;
-import dev.minidynamo.dashboard.keys.ImportForm;
-import dev.minidynamo.dashboard.keys.KeyJob;
-import dev.minidynamo.dashboard.keys.KeyJobs;
-import dev.minidynamo.dashboard.keys.KeysAddress;
-import dev.minidynamo.dashboard.keys.KeysException;
-import dev.minidynamo.dashboard.keys.PageImport;
-import dev.minidynamo.dashboard.keys.Uploads;
+import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
 
 import jakarta.servlet.http.Part;

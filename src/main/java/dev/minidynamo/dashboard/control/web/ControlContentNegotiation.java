@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.control.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -15,7 +15,7 @@ import java.util.List;
  * Gives a request for {@code /control} to {@link ControlFormController} only if its {@code Accept}
  * header names HTML, as that of a browser does. Spring would also take {@code text/*} for HTML.
  */
-final class ControlContentNegotiation extends HeaderContentNegotiationStrategy {
+public final class ControlContentNegotiation extends HeaderContentNegotiationStrategy {
 
     @Override
     public List<MediaType> resolveMediaTypes(NativeWebRequest request)

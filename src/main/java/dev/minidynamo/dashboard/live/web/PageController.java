@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.HintPage;

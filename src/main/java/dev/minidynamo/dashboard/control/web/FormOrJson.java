@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.control.web;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

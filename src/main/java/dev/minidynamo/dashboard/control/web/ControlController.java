@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.control.web;
 
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlForms;

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.proxy;
 
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;

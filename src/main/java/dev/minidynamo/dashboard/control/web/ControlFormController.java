@@ -1,7 +1,9 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.control.web;
 
+import dev.minidynamo.dashboard.bigscreen.BigScreenController;
 import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
@@ -37,9 +39,6 @@ import java.util.Map;
 @Controller
 @RequestMapping(path = "/control", produces = MediaType.TEXT_HTML_VALUE)
 class ControlFormController {
-
-    /** The result of an action, which the page shows after the redirect. */
-    public record Notice(boolean good, String text) {}
 
     private final ControlController actions;
     private final ControlService control;

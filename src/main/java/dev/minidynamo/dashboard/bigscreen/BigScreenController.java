@@ -1,8 +1,6 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.bigscreen;
 
 import dev.minidynamo.api.EncodedKey;
-import dev.minidynamo.dashboard.bigscreen.BigScreen;
-import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -32,9 +30,9 @@ import java.util.Set;
 
 /** Serves the big screen, and carries out the requests of its console. */
 @Controller
-class BigScreenController {
+public class BigScreenController {
 
-    static final String PAGE = "big-screen";
+    public static final String PAGE = "big-screen";
 
     private static final Set<String> OPERATIONS = Set.of("get", "put", "delete");
 

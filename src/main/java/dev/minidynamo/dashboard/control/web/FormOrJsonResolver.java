@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.control.web;
 
 import dev.minidynamo.dashboard.process.ControlException;
 
@@ -28,7 +28,7 @@ import java.util.Map;
  * <p>Spring's own binding would also take headers for fields, and fails on names such as {@code
  * key.x}.
  */
-final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
+public final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.proxy;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  * <p>If a node does not answer, the next one is asked, unless that could repeat a request that is
  * not safe.
  */
-final class KeyProxyHandler extends ProxyHandler {
+public final class KeyProxyHandler extends ProxyHandler {
     /** The limit for each node. As many requests again may wait for one of these connections. */
     static final int MAX_CONNECTIONS = 256;
 
@@ -73,7 +73,7 @@ final class KeyProxyHandler extends ProxyHandler {
      * @param nodes returns the nodes to ask, in order
      * @param readTimeout the time that a client has to read a response
      */
-    KeyProxyHandler(
+    public KeyProxyHandler(
             Supplier<List<NodeProcessView>> nodes,
             NodeClient http,
             ControlAccessFilter access,

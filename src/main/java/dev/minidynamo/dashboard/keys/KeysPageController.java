@@ -1,28 +1,13 @@
-package dev.minidynamo.dashboard;
+package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.JsonLineWriter;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyExport;
-import dev.minidynamo.dashboard.ControlFormController.Notice;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.keys.EditedValue;
-import dev.minidynamo.dashboard.keys.FolderDeletion;
-import dev.minidynamo.dashboard.keys.KeyJobs;
-import dev.minidynamo.dashboard.keys.KeyListService;
-import dev.minidynamo.dashboard.keys.KeyListing;
-import dev.minidynamo.dashboard.keys.KeyPart;
-import dev.minidynamo.dashboard.keys.KeysAddress;
-import dev.minidynamo.dashboard.keys.KeysException;
-import dev.minidynamo.dashboard.keys.KeysService;
-import dev.minidynamo.dashboard.keys.StoredKey;
-import dev.minidynamo.dashboard.keys.StoredValue;
-import dev.minidynamo.dashboard.keys.TextMapping;
-import dev.minidynamo.dashboard.keys.UnreadWrite;
-import dev.minidynamo.dashboard.keys.Uploads;
+import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
-import dev.minidynamo.dashboard.keys.ValueForm;
 import dev.minidynamo.store.model.Key;
 
 import jakarta.servlet.http.HttpServletRequest;
