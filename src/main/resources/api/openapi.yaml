@@ -98,6 +98,7 @@ paths:
         - $ref: "#/components/parameters/expires"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
+        - $ref: "#/components/parameters/deadline"
       requestBody: &valueBody
         required: true
         description: The value. It has at most 1 MiB, or what `dynamo.max-value-bytes` sets.
@@ -134,6 +135,7 @@ paths:
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
+        - $ref: "#/components/parameters/deadline"
       responses: &deleteResponses
         "200": { $ref: "#/components/responses/ExplainedWrite" }
         "204": { $ref: "#/components/responses/Written" }
@@ -235,6 +237,7 @@ paths:
         - $ref: "#/components/parameters/expires"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
+        - $ref: "#/components/parameters/deadline"
       requestBody: *valueBody
       responses: *putResponses
     delete:
@@ -249,6 +252,7 @@ paths:
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
+        - $ref: "#/components/parameters/deadline"
       responses: *deleteResponses
     post:
       tags: [keys and values]
@@ -262,6 +266,7 @@ paths:
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
+        - $ref: "#/components/parameters/deadline"
       requestBody:
         required: true
         content:
@@ -276,6 +281,8 @@ paths:
       responses:
         "200":
           description: Every line has succeeded. A key that does not exist is no failure.
+          headers:
+            Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/BatchResults" }
@@ -297,6 +304,7 @@ paths:
             answers without `results`.
           headers:
             Retry-After: { $ref: "#/components/headers/RetryAfter" }
+            Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
           content: *batchProblem
         "507":
           description: Like 503, and at least one line has failed because too few replicas have space.
@@ -304,10 +312,12 @@ paths:
     options:
       tags: [keys and values]
       operationId: describe
-      summary: Show the limits of batches, and which keys keep siblings
+      summary: Show the limits of batches, which keys keep siblings, and the cluster's time
       responses:
         "200":
           description: The limits of this node.
+          headers:
+            Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
           content:
             application/json:
               schema:
@@ -487,6 +497,14 @@ components:
         that this answer contained. Without a context, a `PUT` adds its value to those that are there, and a `DELETE` is refused. To repeat a
         write after a 503 or 507, send the context of that answer; the write then replaces the first attempt.
       schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
+    deadline:
+      name: Dynamo-Deadline
+      in: header
+      description: |
+        A time in milliseconds since 1970. The write gets no version that is later; it is `rejected` instead. A batch starts no line after
+        this time. A client that gets no answer waits until the deadline and half a second have passed. Then its attempt cannot win
+        against a later write. Count the deadline from `Dynamo-Time`.
+      schema: { type: integer, format: int64, minimum: 0, maximum: 99999999999999 }
     ifNoneMatch:
       name: If-None-Match
       in: header
@@ -538,6 +556,10 @@ components:
       description: For keys that keep siblings, which values this answer contains. Send it with the write that replaces them.
       required: false
       schema: { type: string, maxLength: 3000 }
+    DynamoTime:
+      description: The cluster's time in milliseconds since 1970, after `OPTIONS /kv` and after a request with `Dynamo-Deadline`.
+      required: false
+      schema: { type: string, pattern: "^[0-9]+$" }
     RetryAfter:
       description: Seconds to wait before a retry.
       schema: { type: string }
@@ -579,6 +601,7 @@ components:
     Written:
       description: Stored on at least W replicas.
       headers:
+        Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
         ETag: { $ref: "#/components/headers/ETag" }
         Dynamo-Replicas: { $ref: "#/components/headers/DynamoReplicas" }
         Dynamo-Consistency: { $ref: "#/components/headers/DynamoConsistency" }
@@ -648,6 +671,7 @@ components:
       headers:
         Retry-After: { $ref: "#/components/headers/RetryAfter" }
         Dynamo-Context: { $ref: "#/components/headers/DynamoContext" }
+        Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
       content: *quorum
     DiskFull:
       description: Too few replicas have space on their disks, or memory for new keys.

@@ -12,5 +12,11 @@ public final class KeyHeaders {
     /** What each replica did. */
     public static final String REPLICAS = "Dynamo-Replicas";
 
+    /** The latest time that the version of a write may have, in milliseconds since 1970. */
+    public static final String DEADLINE = "Dynamo-Deadline";
+
+    /** The time of the cluster, from which a client counts its deadlines. */
+    public static final String TIME = "Dynamo-Time";
+
     private KeyHeaders() {}
 }

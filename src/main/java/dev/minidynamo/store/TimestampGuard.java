@@ -150,6 +150,11 @@ public final class TimestampGuard implements VersionSource {
     }
 
     @Override
+    public long versionMillis() {
+        return Math.max(nowMillis(), hlc.last() >>> Version.COUNTER_BITS);
+    }
+
+    @Override
     public boolean knowsMajority() {
         return failureDetector.knowsMostClocks();
     }

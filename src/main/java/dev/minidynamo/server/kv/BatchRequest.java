@@ -42,11 +42,14 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
         QuorumMode mode = query.mode(api.defaultMode());
         ClusterConfig config = ringView.config(mode);
         long timeoutMillis = query.timeoutMillis(api);
+        long deadlineMillis = KeyRequest.deadlineMillis(request.headers());
         return new Parser(
                 ringView.ring(),
                 api.limits().maxValueBytes(),
-                new OperationOptions(query.r(config), mode, timeoutMillis),
-                new OperationOptions(query.w(config), mode, timeoutMillis));
+                new OperationOptions(query.r(config), mode, timeoutMillis)
+                        .withDeadline(deadlineMillis),
+                new OperationOptions(query.w(config), mode, timeoutMillis)
+                        .withDeadline(deadlineMillis));
     }
 
     record Parser(
@@ -105,14 +108,7 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
             Siblings context = SiblingResponses.contextOf(request.context(), key);
             boolean deletes = request.action() == KeyLine.Action.DELETE;
             KeyRequest.checkContext(context, deletes, ring.keepsSiblings(key));
-            OperationOptions write =
-                    context == null
-                            ? ofWrites
-                            : new OperationOptions(
-                                    ofWrites.quorum(),
-                                    ofWrites.mode(),
-                                    ofWrites.timeoutMillis(),
-                                    context);
+            OperationOptions write = context == null ? ofWrites : ofWrites.withContext(context);
             return switch (request.action()) {
                 case GET -> new BatchLine.Read(key, ofReads);
                 case DELETE -> new BatchLine.Delete(key, write);

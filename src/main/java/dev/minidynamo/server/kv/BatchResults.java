@@ -120,6 +120,7 @@ final class BatchResults implements BatchListener {
                 switch (reason) {
                     case EARLIER_LINE_FAILED -> "an earlier line of this key has failed";
                     case OUT_OF_TIME -> "the batch has run out of time";
+                    case DEADLINE_PASSED -> "the deadline of the batch has passed";
                     case ANSWER_FULL -> "the values of other lines fill the answer";
                 };
         record(index, new Line(503, RequestOutcome.NOT_ATTEMPTED, why, null, null, List.of()));

@@ -88,8 +88,9 @@ public class KeyController {
     CompletableFuture<BufferedResponse> options(RawRequest request) {
         BufferedResponse answer =
                 new BufferedResponse(200).header("Allow", allowed(request.path(), request.query()));
-        return CompletableFuture.completedFuture(
-                ListKeysRequest.matches(request) ? answer.json(keyService.describe()) : answer);
+        return ListKeysRequest.matches(request)
+                ? keyService.describe(answer)
+                : CompletableFuture.completedFuture(answer);
     }
 
     /** What {@code GET /kv} asks for: a page of keys, or one key. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * A client's request for one key.
@@ -56,6 +57,9 @@ public record KeyRequest(
     private static final List<String> DELETE_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
+    /** A longer number is a time in microseconds or nanoseconds, which would never pass. */
+    private static final Pattern MILLIS = Pattern.compile("[0-9]{1,14}");
+
     /** Whether a request is for one key, rather than for a list of keys or another route. */
     public static boolean matches(RawRequest request) {
         return UriKeyParser.isKeyRoute(request.path()) && !ListKeysRequest.matches(request);
@@ -87,7 +91,8 @@ public record KeyRequest(
                         kind == Kind.GET
                                 ? null
                                 : SiblingResponses.contextOf(headers.get(KeyHeaders.CONTEXT), key),
-                        repairs);
+                        repairs,
+                        kind == Kind.GET ? OperationOptions.NO_DEADLINE : deadlineMillis(headers));
         long ttlSeconds = query.number("ttl", 1, KeyLimits.MAX_TTL_SECONDS, 0);
         if (kind != Kind.GET) {
             ConditionalRequests.refuseUnsupportedHeaders(headers);
@@ -120,6 +125,20 @@ public record KeyRequest(
                             + " have read; read the key first, and send the Dynamo-Context of the"
                             + " answer");
         }
+    }
+
+    /** Parses the header {@code Dynamo-Deadline} of a write or a batch. */
+    static long deadlineMillis(HttpFields headers) {
+        if (!headers.contains(KeyHeaders.DEADLINE)) {
+            return OperationOptions.NO_DEADLINE;
+        }
+        String text = String.join(", ", headers.getValuesList(KeyHeaders.DEADLINE));
+        if (!MILLIS.matcher(text).matches()) {
+            throw ProblemException.badRequest(
+                    "%s is \"%s\"; it must be one time in milliseconds since 1970"
+                            .formatted(KeyHeaders.DEADLINE, ProblemException.excerpt(text)));
+        }
+        return Long.parseLong(text);
     }
 
     ValueToWrite value() {

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.KeyApiDescription;
+import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.BufferedResponse;
@@ -118,17 +119,28 @@ public class KeyService {
                                     coordinator.batch(
                                             batch.operations(),
                                             new BatchResults(batch, ringView::contextCodec, done));
-                    return bulkCaller.await(run).toResponse();
+                    BufferedResponse answer = bulkCaller.await(run).toResponse();
+                    return parser.ofWrites().hasDeadline()
+                            ? bulkCaller.call(() -> withTime(answer))
+                            : answer;
                 },
                 overloaded);
     }
 
-    KeyApiDescription describe() {
-        return new KeyApiDescription(
-                KeyLimits.MAX_BATCH_LINES,
-                KeyLimits.MAX_BATCH_BYTES,
-                api.limits().maxValueBytes(),
-                ringView.config().siblings());
+    /** Adds the limits of batches and the cluster's time to the answer to {@code OPTIONS /kv}. */
+    CompletableFuture<BufferedResponse> describe(BufferedResponse answer) {
+        answer.json(
+                new KeyApiDescription(
+                        KeyLimits.MAX_BATCH_LINES,
+                        KeyLimits.MAX_BATCH_BYTES,
+                        api.limits().maxValueBytes(),
+                        ringView.config().siblings()));
+        return CompletableFuture.supplyAsync(() -> withTime(answer), loop::execute);
+    }
+
+    /** Must be called on the event loop. */
+    private BufferedResponse withTime(BufferedResponse answer) {
+        return answer.header(KeyHeaders.TIME, Long.toString(coordinator.versionMillis()));
     }
 
     /**
@@ -151,7 +163,12 @@ public class KeyService {
                 outcome -> {
                     long micros =
                             TimeUnit.NANOSECONDS.toMicros(clock.monotonicNanos() - startNanos);
-                    attempt(() -> result.complete(toResponse.apply(outcome, micros)), result);
+                    attempt(
+                            () -> {
+                                BufferedResponse answer = toResponse.apply(outcome, micros);
+                                result.complete(options.hasDeadline() ? withTime(answer) : answer);
+                            },
+                            result);
                 };
         loop.execute(() -> {
             coordinator.favourSingleRequests();

@@ -8,6 +8,7 @@ public interface BatchListener {
         /** The line would have overtaken an earlier line of its key, which is still to be done. */
         EARLIER_LINE_FAILED,
         OUT_OF_TIME,
+        DEADLINE_PASSED,
         /** The values that the batch has read fill its answer. */
         ANSWER_FULL
     }

@@ -4,6 +4,8 @@ import dev.minidynamo.store.coordinator.BatchListener.Skip;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,9 +100,10 @@ public final class BatchOperation {
         @Override
         public void start(Runnable end) {
             BatchLine line = lines.get(index);
-            if (answerFull || isOutOfTime(line)) {
+            Skip reason = reasonToSkip(line.options());
+            if (reason != null) {
                 end.run();
-                skip(index, answerFull ? Skip.ANSWER_FULL : Skip.OUT_OF_TIME);
+                skip(index, reason);
                 return;
             }
             Consumer<WriteOutcome> written =
@@ -125,10 +128,16 @@ public final class BatchOperation {
         }
     }
 
-    /** A batch with failed lines ends early, because each further line may wait for a timeout. */
-    private boolean isOutOfTime(BatchLine line) {
-        long limit = anyFailed ? Math.min(MAX_MILLIS, line.options().timeoutMillis()) : MAX_MILLIS;
-        return clock.monotonicMillis() - startedMillis >= limit;
+    private @Nullable Skip reasonToSkip(OperationOptions options) {
+        if (answerFull) {
+            return Skip.ANSWER_FULL;
+        }
+        if (options.hasDeadline() && coordinator.versionMillis() > options.deadlineMillis()) {
+            return Skip.DEADLINE_PASSED;
+        }
+        // A batch with failed lines ends early, because each further line may wait for a timeout.
+        long limit = anyFailed ? Math.min(MAX_MILLIS, options.timeoutMillis()) : MAX_MILLIS;
+        return clock.monotonicMillis() - startedMillis >= limit ? Skip.OUT_OF_TIME : null;
     }
 
     private void onWritten(int index, WriteOutcome outcome) {

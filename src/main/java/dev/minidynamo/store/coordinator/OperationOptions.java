@@ -11,13 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param context the versions that the client has read of a key that keeps siblings. A write
  *     replaces them. Null for a read, or if the client sent no context
  * @param repairs whether a read repairs the replicas that are behind. A strict read always does
+ * @param deadlineMillis the latest time, in milliseconds since 1970, that the version of a write
+ *     may have (P2), and at which a line of a batch may start
  */
 public record OperationOptions(
         int quorum,
         QuorumMode mode,
         long timeoutMillis,
         @Nullable Siblings context,
-        boolean repairs) {
+        boolean repairs,
+        long deadlineMillis) {
+
+    public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    public OperationOptions(
+            int quorum,
+            QuorumMode mode,
+            long timeoutMillis,
+            @Nullable Siblings context,
+            boolean repairs) {
+        this(quorum, mode, timeoutMillis, context, repairs, NO_DEADLINE);
+    }
 
     public OperationOptions(
             int quorum, QuorumMode mode, long timeoutMillis, @Nullable Siblings context) {
@@ -26,5 +40,17 @@ public record OperationOptions(
 
     public OperationOptions(int quorum, QuorumMode mode, long timeoutMillis) {
         this(quorum, mode, timeoutMillis, null);
+    }
+
+    public OperationOptions withContext(@Nullable Siblings read) {
+        return new OperationOptions(quorum, mode, timeoutMillis, read, repairs, deadlineMillis);
+    }
+
+    public OperationOptions withDeadline(long millis) {
+        return new OperationOptions(quorum, mode, timeoutMillis, context, repairs, millis);
+    }
+
+    public boolean hasDeadline() {
+        return deadlineMillis != NO_DEADLINE;
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>A strict write first asks the replicas for their newest version, and waits for N-W+1
  *       answers. The write then gets a higher version (P5).
- *   <li>This node assigns a version to the write.
+ *   <li>This node assigns a version to the write, unless the client's deadline has passed.
  *   <li>The cell goes to all N replicas. The client gets its answer when W copies are stored, which
  *       by default means synced to disk. A hint that a fallback keeps for an owner can be one of
  *       them, see {@link WriteRound}.
@@ -128,7 +128,13 @@ sealed class Put permits SiblingPut {
         }
     }
 
-    /** Waits until this node may assign a version; see {@link VersionSource}. */
+    /**
+     * Waits until this node may assign a version; see {@link VersionSource}.
+     *
+     * <p>The client's deadline is compared with the version, because the node can be paused at any
+     * moment before. Example: a write of a waits at the paused n1. Its client repeats it at n2
+     * after the deadline, and then writes b. If n1 gave a its version now, a would win.
+     */
     private void assignVersion() {
         String refusal = versionSource.refusal();
         if (refusal != null) {
@@ -141,6 +147,11 @@ sealed class Put permits SiblingPut {
             Version version = versionSource.next();
             if (version == null) {
                 runner.retryAfter(VERSION_RETRY_MILLIS, this::assignVersion);
+            } else if (version.wallMillis() > options.deadlineMillis()) {
+                reject(
+                        "its deadline passed "
+                                + (version.wallMillis() - options.deadlineMillis())
+                                + " ms ago");
             } else {
                 sendToReplicas(newCell(version, versionSource.nowMillis()));
             }

@@ -278,6 +278,11 @@ public class QuorumCoordinator {
         return new Reply.Found(versioned);
     }
 
+    /** Returns the time from which clients count their deadlines. */
+    public long versionMillis() {
+        return versionSource.versionMillis();
+    }
+
     public CoordinatorStatus status() {
         return counters.status(bytesInFlight.total());
     }

@@ -31,6 +31,12 @@ public interface VersionSource {
     /** Returns the time by the majority's clocks, in milliseconds since 1970. */
     long nowMillis();
 
+    /**
+     * Returns {@link #nowMillis}, or the time of the newest version that this node has assigned or
+     * seen if that is later. Versions stay ahead if the clocks were set back.
+     */
+    long versionMillis();
+
     /** Whether the clocks of more than half of the nodes are known. */
     boolean knowsMajority();
 }

@@ -117,6 +117,24 @@ class BatchOperationTest {
     }
 
     @Test
+    void aBatchEndsAtItsDeadlineWithTheResultsSoFar() {
+        script.cluster.network.links().slow(0, 1, 300);
+        script.cluster.network.links().slow(0, 2, 300);
+        long[] deadline = new long[1];
+        script.call(0, coordinator -> deadline[0] = coordinator.versionMillis() + 1_000);
+        script.run(1);
+        OperationOptions options = QUORUM.withDeadline(deadline[0]);
+        List<Object> results =
+                run(IntStream.range(0, 50).mapToObj(_ -> store(0, 1, options)).toList());
+        assertThat(results.getFirst()).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(results.getLast()).isEqualTo(Skip.DEADLINE_PASSED);
+        assertThat(results)
+                .filteredOn(WriteOutcome.Written.class::isInstance)
+                .allMatch(written ->
+                        ((WriteOutcome.Written) written).version().wallMillis() <= deadline[0]);
+    }
+
+    @Test
     void readsBeyondTheSizeOfAnAnswerAreSkipped() {
         run(stores(6, 1_500));
         List<Object> results = run(IntStream.range(0, 6).mapToObj(key -> read(key)).toList());

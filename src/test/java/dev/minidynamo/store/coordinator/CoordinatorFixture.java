@@ -140,6 +140,11 @@ final class CoordinatorFixture implements Transport {
             }
 
             @Override
+            public long versionMillis() {
+                return free.versionMillis();
+            }
+
+            @Override
             public boolean knowsMajority() {
                 return free.knowsMajority();
             }

@@ -45,4 +45,9 @@ public record ExactVersionSource(
     public long nowMillis() {
         return clock.wallMillis();
     }
+
+    @Override
+    public long versionMillis() {
+        return hlc.peek() >>> Version.COUNTER_BITS;
+    }
 }
