@@ -5,7 +5,10 @@ import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 import java.util.List;
 import java.util.Objects;
@@ -21,8 +24,31 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** About five lines of a terminal. */
     private static final int MAX_REASON_CHARS = 400;
 
+    public ServerAnswer(Server server, NodeClient.Response http) {
+        this(server, http, false);
+    }
+
     public int status() {
         return http.status();
+    }
+
+    public boolean ok() {
+        return http.ok();
+    }
+
+    public @Nullable String header(String name) {
+        return http.header(name);
+    }
+
+    /** Returns the body as JSON; a body that is not JSON becomes a string. */
+    public JsonNode json() {
+        JsonNode json = http.as(JsonNode.class);
+        return json == null ? StringNode.valueOf(http.text()) : json;
+    }
+
+    /** Parses the body as JSON of this type; returns null if it is something else. */
+    public <T> @Nullable T as(Class<T> type) {
+        return http.as(type);
     }
 
     /** Whether a request for a key was carried out: a read may also find no value, or several. */
@@ -48,16 +74,11 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                             null)
                     .toValues();
         }
-        return status() == 300 ? as(ValueFields.class).toValues() : List.of();
-    }
-
-    /** Parses the body as JSON; throws a {@link ClientException} if it is something else. */
-    <T> T as(Class<T> type) {
-        T body = http.as(type);
-        if (body == null) {
+        ValueFields several = status() == 300 ? as(ValueFields.class) : ValueFields.NONE;
+        if (several == null) {
             throw notANode();
         }
-        return body;
+        return several.toValues();
     }
 
     public ClientException notANode() {
@@ -67,8 +88,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
-        JsonNode problem = http.as(JsonNode.class);
-        String title = problem == null ? "" : problem.path("title").asString("");
+        String title = json().path("title").asString("");
         String other =
                 title.isEmpty() ? ValueTextDecoder.truncate(http.text(), MAX_REASON_CHARS) : title;
         String detail = http.detail();

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -144,11 +145,13 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /** Reports a server's error answer, and returns the exit status. */
-    final int reportRefusal(FailoverClient.ServerResponse response) {
-        CommandException refusal = response.refusal();
+    final int reportRefusal(ServerAnswer response) {
+        CommandException refusal = toCommandException(response.refusal());
         if (json) {
             ObjectNode failure =
-                    newJsonObject().put("url", response.url()).put("status", response.status());
+                    newJsonObject()
+                            .put("url", response.server().name())
+                            .put("status", response.status());
             json(failure.set("problem", response.json()));
         } else {
             printError(refusal.sentence());

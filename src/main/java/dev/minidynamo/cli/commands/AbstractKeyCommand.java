@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
 
 import picocli.CommandLine.Mixin;
 
@@ -18,12 +19,12 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    final FailoverClient.ServerResponse send(KeyLine line, KeyQuery query) {
-        return FailoverClient.ServerResponse.of(client.client().send(line, mode.addTo(query)));
+    final ServerAnswer send(KeyLine line, KeyQuery query) {
+        return client.client().send(line, mode.addTo(query));
     }
 
     /** Reports the result of a write, and returns the exit status. */
-    final int reportWrite(FailoverClient.ServerResponse response, String verb) {
+    final int reportWrite(ServerAnswer response, String verb) {
         if (!response.ok()) {
             return reportRefusal(response);
         }
@@ -31,7 +32,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         json(
                 newJsonObject()
                         .put("outcome", verb)
-                        .put("url", response.url())
+                        .put("url", response.server().name())
                         .put("version", response.header("ETag"))
                         .put("consistency", response.header("Dynamo-Consistency"))
                         .put("replicas", replicas));

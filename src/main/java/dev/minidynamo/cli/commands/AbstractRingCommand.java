@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.client.ServerAnswer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
         long partitions = 1;
         long keys = 1;
         while (true) {
-            FailoverClient.ServerResponse response = client.get(RING);
+            ServerAnswer response = client.get(RING);
             MembersReport ring = response.as(MembersReport.class);
             progress.clear();
             if (!response.ok() || ring == null) {
@@ -88,7 +89,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
     }
 
     /** Prints how much data a planned change of the ring would move; returns the exit status. */
-    final int printPlan(FailoverClient.ServerResponse response) {
+    final int printPlan(ServerAnswer response) {
         MembersReport.Change plan = response.as(MembersReport.Change.class);
         if (!response.ok() || plan == null) {
             return reportRefusal(response);

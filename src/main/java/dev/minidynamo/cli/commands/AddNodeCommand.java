@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ final class AddNodeCommand extends AbstractRingCommand {
             String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
             return printPlan(add(client, name, name + ":1"));
         }
-        FailoverClient.ServerResponse response =
+        ServerAnswer response =
                 address == null ? startOnDashboard() : add(client, name(client, address), address);
         if (dryRun) {
             return printPlan(response);
@@ -107,18 +108,19 @@ final class AddNodeCommand extends AbstractRingCommand {
      * Returns a client for the nodes that the dashboard lists in its answer. Older dashboards list
      * none; the client then uses the default nodes.
      */
-    private FailoverClient nodesOf(FailoverClient.ServerResponse response) {
+    private FailoverClient nodesOf(ServerAnswer response) {
         List<String> urls =
                 response.json()
                         .path("addresses")
                         .valueStream()
-                        .map(node -> FailoverClient.withSchemeOf(response.url(), node.asString()))
+                        .map(node ->
+                                FailoverClient.withSchemeOf(
+                                        response.server().name(), node.asString()))
                         .toList();
         return urls.isEmpty() ? client() : new FailoverClient(urls, nodes.timeout, secret.token());
     }
 
-    private FailoverClient.ServerResponse add(
-            FailoverClient client, String name, String nodeAddress) {
+    private ServerAnswer add(FailoverClient client, String name, String nodeAddress) {
         Map<String, String> node = Map.of("id", name, "addr", nodeAddress, "zone", zone);
         NodeClient.Body body =
                 new NodeClient.Body(
@@ -134,7 +136,7 @@ final class AddNodeCommand extends AbstractRingCommand {
         }
         try {
             String url = FailoverClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
-            FailoverClient.ServerResponse response =
+            ServerAnswer response =
                     client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
             RingReport ring = response.ok() ? response.as(RingReport.class) : null;
             if (ring != null && ring.self() != null) {
@@ -148,7 +150,7 @@ final class AddNodeCommand extends AbstractRingCommand {
                         .formatted(nodeAddress));
     }
 
-    private FailoverClient.ServerResponse startOnDashboard() {
+    private ServerAnswer startOnDashboard() {
         String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
         try {
             return new FailoverClient(List.of(dashboard), START_TIMEOUT, secret.token())

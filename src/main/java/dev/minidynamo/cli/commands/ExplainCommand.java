@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -26,8 +27,7 @@ public final class ExplainCommand extends AbstractKeyCommand {
 
     @Override
     int run() {
-        FailoverClient.ServerResponse answer =
-                send(KeyLine.get(utf8(key)), KeyQuery.NONE.explained());
+        ServerAnswer answer = send(KeyLine.get(utf8(key)), KeyQuery.NONE.explained());
         JsonNode response = answer.json();
         if (!response.has("replicas")) {
             return reportRefusal(answer);

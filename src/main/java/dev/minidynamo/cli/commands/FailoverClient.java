@@ -12,7 +12,6 @@ import dev.minidynamo.server.config.DurationParser;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -84,78 +83,16 @@ final class FailoverClient {
         }
     }
 
-    /** The answer of one of the servers. */
-    record ServerResponse(String url, NodeClient.Response http) {
-
-        static ServerResponse of(ServerAnswer answer) {
-            return new ServerResponse(answer.server().name(), answer.http());
-        }
-
-        int status() {
-            return http.status();
-        }
-
-        boolean ok() {
-            return http.ok();
-        }
-
-        byte[] bytes() {
-            return http.bytes();
-        }
-
-        /** Returns the body as JSON; a body that is not JSON becomes a string. */
-        JsonNode json() {
-            JsonNode json = http.as(JsonNode.class);
-            return json == null ? StringNode.valueOf(http.text()) : json;
-        }
-
-        /** Parses the body as JSON of this type; returns null if it is something else. */
-        <T> @Nullable T as(Class<T> type) {
-            return http.as(type);
-        }
-
-        @Nullable String header(String name) {
-            return http.header(name);
-        }
-
-        /**
-         * Converts an error answer into an exception with its reason and the command's exit status.
-         */
-        CommandException refusal() {
-            return AbstractClientCommand.toCommandException(
-                    new ServerAnswer(new Server(url, url), http, false).refusal());
-        }
-
-        /** Says why this kind of server cannot answer the request; returns null if it can. */
-        @Nullable String wrongServerFor(Call call) {
-            if (call.forDashboard() && status() == NOT_FOUND && !isOfDashboard()) {
-                return "this is no dashboard; the command needs its address, such as"
-                        + " localhost:8080";
-            }
-            if (call.forNode() && !ok() && isOfDashboard()) {
-                return "this is a dashboard; the command needs the address of a node, such as"
-                        + " localhost:9001";
-            }
-            return null;
-        }
-
-        /** Every version of the dashboard sends this policy for its pages, and no node does. */
-        private boolean isOfDashboard() {
-            String policy = header("Content-Security-Policy");
-            return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
-        }
-    }
-
     List<String> urls() {
         return urls;
     }
 
-    ServerResponse get(String path) {
+    ServerAnswer get(String path) {
         return send(Call.of("GET", path));
     }
 
     /** Sends the request to the servers in turn, until one gives a valid answer. */
-    ServerResponse send(Call call) {
+    ServerAnswer send(Call call) {
         String summary = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
         try {
             return Failover.firstAnswer(
@@ -165,19 +102,39 @@ final class FailoverClient {
         }
     }
 
-    private ServerResponse sendToRightKind(Server server, Call call) throws IOException {
-        ServerResponse answer = sendTo(server.address(), call);
-        String mismatch = answer.wrongServerFor(call);
+    private ServerAnswer sendToRightKind(Server server, Call call) throws IOException {
+        ServerAnswer answer = sendTo(server.address(), call);
+        String mismatch = wrongServerFor(call, answer);
         if (mismatch != null) {
             throw new IOException(mismatch);
         }
         return answer;
     }
 
-    ServerResponse sendTo(String url, Call call) throws IOException {
+    /** Says why this kind of server cannot answer the request; returns null if it can. */
+    static @Nullable String wrongServerFor(Call call, ServerAnswer answer) {
+        if (call.forDashboard() && answer.status() == NOT_FOUND && !isOfDashboard(answer)) {
+            return "this is no dashboard; the command needs its address, such as"
+                    + " localhost:8080";
+        }
+        if (call.forNode() && !answer.ok() && isOfDashboard(answer)) {
+            return "this is a dashboard; the command needs the address of a node, such as"
+                    + " localhost:9001";
+        }
+        return null;
+    }
+
+    /** Every version of the dashboard sends this policy for its pages, and no node does. */
+    private static boolean isOfDashboard(ServerAnswer answer) {
+        String policy = answer.header("Content-Security-Policy");
+        return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
+    }
+
+    ServerAnswer sendTo(String url, Call call) throws IOException {
         try {
-            return new ServerResponse(
-                    url, http.send(call.method(), url, call.path(), call.body(), timeout));
+            return new ServerAnswer(
+                    new Server(url, url),
+                    http.send(call.method(), url, call.path(), call.body(), timeout));
         } catch (ClientException header) {
             throw AbstractClientCommand.toCommandException(header);
         }

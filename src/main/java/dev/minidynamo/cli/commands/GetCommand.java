@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public final class GetCommand extends AbstractKeyCommand {
 
     @Override
     int run() throws IOException {
-        FailoverClient.ServerResponse response = send(KeyLine.get(utf8(key)), KeyQuery.NONE.r(r));
+        ServerAnswer response = send(KeyLine.get(utf8(key)), KeyQuery.NONE.r(r));
         if (response.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
@@ -54,15 +55,15 @@ public final class GetCommand extends AbstractKeyCommand {
         if (json) {
             json(toJson(response));
         } else {
-            System.out.write(response.bytes());
+            System.out.write(response.http().bytes());
         }
         return OK;
     }
 
-    private int printSiblings(FailoverClient.ServerResponse response) {
+    private int printSiblings(ServerAnswer response) {
         JsonNode values = response.json().path("values");
         String context = response.header(KeyHeaders.CONTEXT);
-        ObjectNode result = newJsonObject().put("found", true).put("url", response.url());
+        ObjectNode result = newJsonObject().put("found", true).put("url", response.server().name());
         json(result.set("values", values).put("context", context));
         for (JsonNode value : values) {
             printLine(value.path("value").asString(value.path("valueBase64").asString("")));
@@ -76,17 +77,17 @@ public final class GetCommand extends AbstractKeyCommand {
         return OK;
     }
 
-    private static ObjectNode toJson(FailoverClient.ServerResponse response) {
+    private static ObjectNode toJson(ServerAnswer response) {
         ObjectNode result =
                 newJsonObject()
                         .put("found", true)
-                        .put("url", response.url())
+                        .put("url", response.server().name())
                         .put("version", response.header("ETag"))
                         .put("contentType", response.header("Content-Type"))
                         .put("consistency", response.header("Dynamo-Consistency"))
                         .put("replicas", response.header(KeyHeaders.REPLICAS));
         String context = response.header(KeyHeaders.CONTEXT);
         return (context == null ? result : result.put("context", context))
-                .put("valueBase64", response.bytes());
+                .put("valueBase64", response.http().bytes());
     }
 }

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.client.ServerAnswer;
 
 import picocli.CommandLine.Command;
 
@@ -17,7 +18,7 @@ public final class NodesCommand extends AbstractRingCommand {
 
     @Override
     int run() {
-        FailoverClient.ServerResponse response = client().get(RING);
+        ServerAnswer response = client().get(RING);
         MembersReport ring = response.as(MembersReport.class);
         if (!response.ok() || ring == null) {
             return reportRefusal(response);

@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.client.ServerAnswer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ final class RemoveNodeCommand extends AbstractRingCommand {
         return status;
     }
 
-    private FailoverClient.ServerResponse remove(
+    private ServerAnswer remove(
             FailoverClient client, List<String> members, String extraParameters) {
         String names = members.stream().map(EncodedKey::encode).collect(Collectors.joining(","));
         String path = RING + "/nodes/" + names + "?dead=" + dead + extraParameters;
@@ -67,7 +68,7 @@ final class RemoveNodeCommand extends AbstractRingCommand {
 
     private int remove(FailoverClient client, List<String> members) throws InterruptedException {
         List<MembersReport.Node> before = members(client);
-        FailoverClient.ServerResponse response = remove(client, members, "");
+        ServerAnswer response = remove(client, members, "");
         if (!response.ok()) {
             return reportRefusal(response);
         }

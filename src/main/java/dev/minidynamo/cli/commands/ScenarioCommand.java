@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.client.ServerAnswer;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,14 +57,14 @@ public final class ScenarioCommand extends AbstractClientCommand {
         FailoverClient client =
                 new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
         String path = "/control/scenarios/" + EncodedKey.encode(name);
-        FailoverClient.ServerResponse started = client.send(FailoverClient.Call.of("POST", path));
+        ServerAnswer started = client.send(FailoverClient.Call.of("POST", path));
         if (!started.ok()) {
             return reportRefusal(started);
         }
         ProgressLine progress = progressLine();
         int shown = 0;
         while (true) {
-            FailoverClient.ServerResponse response = client.get(path);
+            ServerAnswer response = client.get(path);
             progress.clear();
             JsonNode report = response.json();
             if (!response.ok() || !report.isObject()) {

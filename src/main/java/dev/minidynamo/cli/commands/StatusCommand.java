@@ -4,6 +4,7 @@ import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.ClusterConfig.Member;
@@ -97,7 +98,7 @@ public final class StatusCommand extends AbstractRingCommand {
         Map<String, String> nodes = new LinkedHashMap<>();
         String mismatch = null;
         for (String url : client.urls()) {
-            FailoverClient.ServerResponse response = tryGet(client, url, RING_OF_NODE);
+            ServerAnswer response = tryGet(client, url, RING_OF_NODE);
             RingReport ring = parse(response, RingReport.class);
             if (ring != null && ring.nodes() != null) {
                 for (RingReport.Node node : ring.nodes()) {
@@ -107,7 +108,7 @@ public final class StatusCommand extends AbstractRingCommand {
                 }
                 return nodes;
             }
-            String reason = response == null ? null : response.wrongServerFor(get(RING_OF_NODE));
+            String reason = response == null ? null : FailoverClient.wrongServerFor(get(RING_OF_NODE), response);
             mismatch = reason == null ? mismatch : url + " (" + reason + ")";
         }
         if (mismatch != null) {
@@ -177,15 +178,14 @@ public final class StatusCommand extends AbstractRingCommand {
             others.remove(url);
             return NodeCondition.of(id, report, others.values()).word();
         }
-        FailoverClient.ServerResponse response = tryGet(client, url, "/health");
+        ServerAnswer response = tryGet(client, url, "/health");
         if (response == null) {
             return NO_ANSWER;
         }
         return response.ok() ? NodeCondition.UP.word() : "status " + response.status();
     }
 
-    private static <T> @Nullable T parse(
-            FailoverClient.@Nullable ServerResponse response, Class<T> type) {
+    private static <T> @Nullable T parse(@Nullable ServerAnswer response, Class<T> type) {
         return response == null || !response.ok() ? null : response.as(type);
     }
 
@@ -193,13 +193,12 @@ public final class StatusCommand extends AbstractRingCommand {
         return FailoverClient.Call.of("GET", path);
     }
 
-    private FailoverClient.@Nullable ServerResponse tryGet(
-            FailoverClient client, String url, String path) {
+    private @Nullable ServerAnswer tryGet(FailoverClient client, String url, String path) {
         if (silent.contains(url)) {
             return null;
         }
         try {
-            FailoverClient.ServerResponse response = client.sendTo(url, get(path));
+            ServerAnswer response = client.sendTo(url, get(path));
             unauthorized |= response.status() == UNAUTHORIZED;
             return response;
         } catch (IOException e) {
