@@ -7,7 +7,7 @@ hosts=${1:-dns:localhost,ip:127.0.0.1}
 
 mkdir -p tls
 cd tls
-keytool -genkeypair -alias ca -dname CN=mini-dynamo-authority -keyalg EC -ext bc:c -validity 3650 \
+keytool -genkeypair -alias ca -dname CN=mini-dynamo-authority -keyalg EC -ext bc:c -ext ku:c=keyCertSign,cRLSign -validity 3650 \
   -keystore authority.p12 -storepass "$TLS_PASSWORD"
 keytool -exportcert -alias ca -rfc -file authority.pem -keystore authority.p12 -storepass "$TLS_PASSWORD"
 keytool -importcert -alias ca -noprompt -file authority.pem -keystore trust.p12 -storepass "$TLS_PASSWORD"

@@ -1,0 +1,91 @@
+#!/usr/bin/env python3
+"""Checks which requests the proxies of deploy/ repeat. Of their three nodes, two are stand-ins, and one is dead.
+
+Usage: .ci/test-repeats.py FOLDER, a folder for temporary files
+"""
+import http.client
+import http.server
+import re
+import socket
+import subprocess
+import sys
+import threading
+import time
+from pathlib import Path
+
+# HAProxy can repeat only a small body, and nginx keeps a large one in a file.
+BODIES = {"PUT": b"small", "DELETE": b"", "POST": b"large" * 20_000}
+
+arrived: list[str] = []
+
+
+class Node(http.server.BaseHTTPRequestHandler):
+    """Answers /kv/busy with 503, closes the connection after /kv/silent, and accepts all else."""
+
+    def answer(self) -> None:
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if self.path.startswith("/kv") and (self.command == "GET" or body == BODIES[self.command]):
+            arrived.append(self.path)
+        if self.path != "/kv/silent":
+            self.send_response(503 if self.path == "/kv/busy" else 200)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+
+    do_GET = do_PUT = do_DELETE = do_POST = answer
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+def start_node() -> int:
+    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Node)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return server.server_port
+
+
+def free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return int(listener.getsockname()[1])
+
+
+def send(port: int, method: str, path: str) -> tuple[int, int]:
+    """Returns the status, and how often the request has reached a node."""
+    arrived.clear()
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+    connection.request(method, path, body=BODIES.get(method))
+    return connection.getresponse().status, len(arrived)
+
+
+def check(command: list[str], port: int) -> None:
+    proxy = subprocess.Popen(command, stderr=subprocess.DEVNULL)
+    try:
+        end = time.monotonic() + 30
+        while socket.socket().connect_ex(("127.0.0.1", port)) != 0:
+            assert time.monotonic() < end and proxy.poll() is None, f"{command[0]} has not started"
+            time.sleep(0.1)
+        for method in ["PUT", "DELETE", "POST"] * 3:
+            for path, status in [("/kv/good", 200), ("/kv/busy", 503), ("/kv/silent", 502)]:
+                seen = send(port, method, path)
+                assert seen == (status, 1), f"{command[0]}, {method} {path}: status and arrivals are {seen}"
+        assert send(port, "GET", "/kv/busy")[1] > 1, f"{command[0]} does not repeat a read"
+    finally:
+        proxy.terminate()
+        proxy.wait()
+
+
+work = Path(sys.argv[1])
+ports = {"9001": start_node(), "9002": free_port(), "9003": start_node(), "8080": free_port()}
+ports |= {port: free_port() for port in ["8000", "8001", "8002"]}
+
+
+def with_ports(name: str) -> str:
+    text = (Path(__file__).parent.parent / "deploy" / name).read_text()
+    return re.sub(r"(?<=:)\d{4}\b", lambda port: str(ports[port[0]]), text)
+
+
+folders = "".join(f"{of}_temp_path {work}/repeats-{of};" for of in ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"])
+(work / "repeats.conf").write_text(
+    f"daemon off; pid {work}/repeats.pid; events {{}} http {{ access_log off; {folders}\n{with_ports('nginx.conf')} }}")
+(work / "repeats.cfg").write_text(with_ports("haproxy.cfg"))
+check(["nginx", "-e", "stderr", "-c", str(work / "repeats.conf")], ports["8000"])
+check(["haproxy", "-db", "-f", str(work / "repeats.cfg")], ports["8002"])
