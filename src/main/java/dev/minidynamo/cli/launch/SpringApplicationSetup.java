@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.config.UnknownSettingsCheck;
@@ -57,6 +58,7 @@ interface SpringApplicationSetup {
                 new ArrayList<>(UnknownSettingsCheck.check(context.getEnvironment()));
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         SecretLogFilter.install(settings);
+        ManagementSettings.allowComponentsOfOtherProcesses(context.getEnvironment());
         context.getBeanFactory().registerSingleton("settings", settings);
         warnings.addAll(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);

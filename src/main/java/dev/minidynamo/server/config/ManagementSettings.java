@@ -5,11 +5,13 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -53,7 +55,39 @@ public final class ManagementSettings {
     private static final List<String> MISSING_ENDPOINTS =
             List.of("auditevents", "caches", "heapdump", "httpexchanges", "shutdown", "startup");
 
+    /** The components of health that only nodes have, or only dashboards. */
+    private static final Pattern COMPONENT_OF_ONE_KIND =
+            Pattern.compile(
+                    "\\b(quorum|storage|hints|clock|nodesFile|problems|cluster|diskSpace|ssl)\\b");
+
+    private static final Pattern GROUP_MEMBERS =
+            Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*");
+
     private ManagementSettings() {}
+
+    /**
+     * Lets a health group name a component of another kind of process. A dashboard and its nodes
+     * share their settings, and Spring Boot would end each process that lacks the component.
+     */
+    public static void allowComponentsOfOtherProcesses(ConfigurableEnvironment environment) {
+        boolean named =
+                given(environment).stream()
+                        .filter(name -> GROUP_MEMBERS.matcher(normalise(name)).matches())
+                        .anyMatch(name ->
+                                COMPONENT_OF_ONE_KIND
+                                        .matcher(environment.getProperty(name, ""))
+                                        .find());
+        if (named) {
+            environment
+                    .getPropertySources()
+                    .addLast(
+                            new MapPropertySource(
+                                    "health groups",
+                                    Map.of(
+                                            "management.endpoint.health.validate-group-membership",
+                                            false)));
+        }
+    }
 
     /** Whether the user has set a property that a node obeys. */
     public static boolean areCustomised(ConfigurableEnvironment environment) {

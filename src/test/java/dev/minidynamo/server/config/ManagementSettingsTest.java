@@ -30,4 +30,27 @@ class ManagementSettingsTest {
         assertThat(ManagementSettings.unsupported(environment))
                 .isEqualTo(obeyed ? List.of() : List.of(name));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "management.endpoint.health.group.readiness.include | readinessState,cluster |"
+                        + " false",
+                "MANAGEMENT_ENDPOINT_HEALTH_GROUP_DISK_EXCLUDE | storage | false",
+                "management.endpoint.health.group.disk.include[1] | diskSpace | false",
+                "management.endpoint.health.group.readiness.include | readinesState | true",
+                "management.metrics.tags.kind | cluster | true"
+            })
+    void groupsAreCheckedUnlessTheyNameAComponentOfOneKindOfProcess(
+            String name, String value, boolean checked) {
+        MockEnvironment environment = new MockEnvironment().withProperty(name, value);
+        ManagementSettings.allowComponentsOfOtherProcesses(environment);
+        assertThat(
+                        environment.getProperty(
+                                "management.endpoint.health.validate-group-membership",
+                                Boolean.class,
+                                true))
+                .isEqualTo(checked);
+    }
 }

@@ -47,6 +47,23 @@ class VariablesIT {
     }
 
     @Test
+    void aHealthGroupMayNameComponentsOfTheDashboardAndOfNodes() {
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .flags(
+                                "--management.endpoint.health.group.own.include=cluster,quorum",
+                                "--management.endpoint.health.group.own.show-components=always")
+                        .startWithDashboard()) {
+            String group = "/actuator/health/own";
+            assertThat(cluster.json("n1", group).path("components").propertyNames())
+                    .containsExactly("quorum");
+            assertThat(cluster.send("GET", cluster.dashboardUrl() + group, null).body())
+                    .contains("\"cluster\"")
+                    .doesNotContain("\"quorum\"");
+        }
+    }
+
+    @Test
     void aClusterThatAnEmptyVariableNamedDefaultIsUpgradedNodeByNode()
             throws IOException, InterruptedException {
         try (RealCluster cluster =
