@@ -111,7 +111,7 @@ public final class JsonLineReader implements KeySource {
             }
             line = parser.currentTokenLocation().getLineNr();
             inLine = true;
-            return read(parser, /* nested= */ false).toLine();
+            return read(parser, /* nested= */ false).toLine(batch);
         } catch (JacksonIOException e) {
             throw e.getCause();
         } catch (StreamConstraintsException e) {
@@ -174,7 +174,7 @@ public final class JsonLineReader implements KeySource {
             return new ValueToWrite(bytes, type, 0, expiresAtMillis);
         }
 
-        KeyLine toLine() {
+        KeyLine toLine(boolean batch) {
             byte[] name = keyBytes();
             boolean stores = bytes != null || values != null;
             if ((get && delete) || ((get || delete) && stores) || (get && !context.isEmpty())) {
@@ -184,7 +184,7 @@ public final class JsonLineReader implements KeySource {
             if (get || delete) {
                 return (get ? KeyLine.get(name) : KeyLine.delete(name)).replacing(context);
             }
-            if (values != null && (bytes != null || values.isEmpty())) {
+            if (values != null && (bytes != null || (batch && values.isEmpty()))) {
                 throw needsValue();
             }
             List<ValueToWrite> all = values == null ? List.of(toValue()) : values;

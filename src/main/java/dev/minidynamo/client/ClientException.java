@@ -28,6 +28,12 @@ public final class ClientException extends RuntimeException {
                 status == 409 ? reason : server + " answered " + status + ": " + reason);
     }
 
+    /** Returns the exception for an interrupted wait, and keeps the thread's flag set. */
+    public static ClientException interrupted() {
+        Thread.currentThread().interrupt();
+        return new ClientException(Kind.FAILED, "the work was interrupted");
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,9 +28,16 @@ import java.util.function.Supplier;
  * first of its servers that answers, and in an older form if that server runs an older release.
  * Several threads may use it.
  *
- * <p>The methods throw a {@link ClientException} if no server answers.
+ * <p>Each write has a deadline; see {@link WriteDeadlines}. The methods throw a {@link
+ * ClientException} if no server answers.
  */
 public final class KeyClient {
+
+    /**
+     * The usual time until the deadline of a write. With the two seconds that its replicas may then
+     * take, this is less than the five seconds that proxies often wait.
+     */
+    public static final Duration WRITE_TIME = Duration.ofMillis(2_500);
 
     /** Gives an overloaded or starting node time to recover. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -40,6 +49,8 @@ public final class KeyClient {
     private final Supplier<List<Server>> servers;
     private final Duration timeout;
     private final int maxAttempts;
+
+    private final WriteDeadlines deadlines = new WriteDeadlines();
 
     /** The servers that have been found to run an older release. */
     private final Set<Server> older = ConcurrentHashMap.newKeySet();
@@ -88,27 +99,74 @@ public final class KeyClient {
     }
 
     private ServerAnswer sendTo(Server server, KeyLine line, KeyQuery query) throws IOException {
-        ValueToWrite value = line.values().isEmpty() ? null : line.values().getFirst();
-        NodeClient.Body body =
-                value == null ? null : new NodeClient.Body(value.contentType(), value.bytes());
-        String method = line.action().name();
         ServerAnswer answer =
                 inKnownForm(
                         server,
                         List.of(query.pathOf(line), query.olderPathOf(line)),
-                        path ->
-                                http.send(
-                                        method,
-                                        server.address(),
-                                        path,
-                                        body,
-                                        line.context(),
-                                        timeout));
-        if (!isOfNode(answer.http())) {
+                        path -> sendTo(server, line, path));
+        if (!isOfNode(answer.http()) && answer.status() != 413) { // A proxy may refuse the size.
             throw new IOException(
                     "status " + answer.status() + ", but this is not a Mini Dynamo node");
         }
         return answer;
+    }
+
+    private ServerAnswer sendTo(Server server, KeyLine line, String path) throws IOException {
+        ValueToWrite value = line.values().isEmpty() ? null : line.values().getFirst();
+        NodeClient.Body body =
+                value == null ? null : new NodeClient.Body(value.contentType(), value.bytes());
+        WriteDeadlines.Write request =
+                deadline -> {
+                    Map<String, String> headers = new LinkedHashMap<>(deadline);
+                    headers.put(KeyHeaders.CONTEXT, line.context());
+                    return http.send(
+                            line.action().name(), server.address(), path, body, headers, timeout);
+                };
+        return line.action() == KeyLine.Action.GET
+                ? new ServerAnswer(server, request.send(Map.of()))
+                : writeInTime(server, request);
+    }
+
+    /** Repeats a write with more time for as long as it is rejected because it came too late. */
+    private ServerAnswer writeInTime(Server server, WriteDeadlines.Write write) throws IOException {
+        for (Duration allowed = WRITE_TIME; ; allowed = moreTimeThan(allowed)) {
+            ServerAnswer answer = write(server, allowed, write);
+            if (!answer.afterDeadline()
+                    || !answer.isRejected()
+                    || allowed.equals(moreTimeThan(allowed))) {
+                return answer;
+            }
+        }
+    }
+
+    /** Doubles the time until a deadline, up to the timeout of this client, and at least once. */
+    public Duration moreTimeThan(Duration allowed) {
+        long limit = Math.max(timeout.toMillis(), 2 * WRITE_TIME.toMillis());
+        return Duration.ofMillis(Math.min(2 * allowed.toMillis(), limit));
+    }
+
+    /** The request for the time also keeps the write away from a node that is paused. */
+    private ServerAnswer write(Server server, Duration allowed, WriteDeadlines.Write write)
+            throws IOException {
+        if (deadlines.needsTime(server)) {
+            NodeClient.Response description = options(server);
+            if (isUnavailable(description.status())) {
+                return new ServerAnswer(server, description);
+            }
+        }
+        return deadlines.send(server, allowed, write);
+    }
+
+    /** Returns the cluster's time if the last server has reported it, and else the local time. */
+    public long nowMillis() {
+        Server server = preferred;
+        return Objects.requireNonNullElseGet(
+                server == null ? null : deadlines.nowMillis(server), System::currentTimeMillis);
+    }
+
+    /** Returns a sentence if a write that was given up may still win; else an empty text. */
+    public String warning() {
+        return deadlines.warning();
     }
 
     /** Whether the answer about a key comes from a node, and not from some other web server. */
@@ -141,25 +199,47 @@ public final class KeyClient {
                         inKnownForm(
                                 server,
                                 forms,
-                                path -> http.send("GET", server.address(), path, null, timeout))));
+                                path ->
+                                        new ServerAnswer(
+                                                server,
+                                                http.send(
+                                                        "GET",
+                                                        server.address(),
+                                                        path,
+                                                        null,
+                                                        timeout)))));
     }
 
-    /** Sends a batch once. Only its sender knows which of its lines have to be repeated. */
-    public ServerAnswer post(byte[] lines, KeyQuery query) {
+    /**
+     * Sends a batch once. Only its sender knows which of its lines have to be repeated.
+     *
+     * @param allowed the time until its deadline, at which it ends with the results so far
+     */
+    public ServerAnswer post(byte[] lines, KeyQuery query, Duration allowed) {
         NodeClient.Body body = new NodeClient.Body("application/x-ndjson", lines);
-        Duration wait = timeout.plusMillis(BatchOperation.MAX_MILLIS);
         return ask(server ->
-                new ServerAnswer(
+                write(
                         server,
-                        http.send("POST", server.address(), query.pathOfBatch(), body, wait),
-                        false));
+                        allowed,
+                        deadline -> {
+                            Duration wait =
+                                    deadline.isEmpty()
+                                            ? timeout.plusMillis(BatchOperation.MAX_MILLIS)
+                                            : timeout.plus(allowed);
+                            return http.send(
+                                    "POST",
+                                    server.address(),
+                                    query.pathOfBatch(),
+                                    body,
+                                    deadline,
+                                    wait);
+                        }));
     }
 
     /** Returns the prefixes of carts, or null if the server runs an older release. */
     public @Nullable List<String> cartPrefixes() {
         ServerAnswer answer =
-                whileUnavailable(
-                        () -> ask(server -> new ServerAnswer(server, options(server), false)));
+                whileUnavailable(() -> ask(server -> new ServerAnswer(server, options(server))));
         List<String> prefixes = cartPrefixesIn(answer.http());
         if (prefixes == null) {
             preferred = null; // The server may be no node at all.
@@ -168,7 +248,12 @@ public final class KeyClient {
     }
 
     private NodeClient.Response options(Server server) throws IOException {
-        return http.send("OPTIONS", server.address(), "/kv", null, timeout);
+        NodeClient.Response description =
+                http.send("OPTIONS", server.address(), "/kv", null, timeout);
+        if (!isUnavailable(description.status())) {
+            deadlines.record(server, description);
+        }
+        return description;
     }
 
     private static @Nullable List<String> cartPrefixesIn(NodeClient.Response response) {
@@ -177,20 +262,20 @@ public final class KeyClient {
 
     // ---- older releases
 
-    private interface Sender {
-        NodeClient.Response send(String path) throws IOException;
+    private interface Form {
+        ServerAnswer send(String path) throws IOException;
     }
 
     /**
      * Sends the first of some paths, which go from the newest form of a request to the oldest. If
      * the server refuses it and runs an older release, sends the next.
      */
-    private ServerAnswer inKnownForm(Server server, List<String> paths, Sender sender)
+    private ServerAnswer inKnownForm(Server server, List<String> paths, Form form)
             throws IOException {
-        ServerAnswer answer = new ServerAnswer(server, sender.send(paths.getFirst()), false);
+        ServerAnswer answer = form.send(paths.getFirst());
         for (int i = 1; i < paths.size() && answer.status() == 400; i++) {
             if (!paths.get(i).equals(paths.get(i - 1)) && isOlder(server)) {
-                answer = new ServerAnswer(server, sender.send(paths.get(i)), true);
+                answer = new ServerAnswer(server, form.send(paths.get(i)).http(), true, false);
             }
         }
         return answer;

@@ -1,7 +1,6 @@
 package dev.minidynamo.client;
 
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.NodeReport;
 
 import org.jspecify.annotations.Nullable;
@@ -139,12 +138,11 @@ public final class NodeClient {
     public Response send(
             String method, String address, String path, @Nullable Body body, Duration timeout)
             throws IOException {
-        return send(method, address, path, body, "", timeout);
+        return send(method, address, path, body, Map.of(), timeout);
     }
 
     /**
-     * Sends a request with the {@code context} of an earlier read. A write replaces the values of
-     * that read. A blank context is omitted.
+     * Sends a request with additional headers. Those with a blank value are omitted.
      *
      * @throws ClientException if a value is not valid in a header
      */
@@ -153,7 +151,7 @@ public final class NodeClient {
             String address,
             String path,
             @Nullable Body body,
-            String context,
+            Map<String, String> headers,
             Duration timeout)
             throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(address) + path));
@@ -163,7 +161,7 @@ public final class NodeClient {
             request.method(method, BodyPublishers.ofByteArray(body.bytes()));
             header(request, "Content-Type", body.contentType());
         }
-        header(request, KeyHeaders.CONTEXT, context);
+        headers.forEach((name, value) -> header(request, name, value));
         boolean needsApiToken =
                 path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
         String token = needsApiToken ? apiToken : secret;

@@ -1,6 +1,7 @@
 package dev.minidynamo.client;
 
 import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.coordinator.ValueToWrite;
@@ -12,20 +13,27 @@ import tools.jackson.databind.node.StringNode;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The answer of one server.
  *
  * @param inOlderForm whether the server runs an older release, and has got the request without a
  *     parameter that it does not know
+ * @param afterDeadline whether the node has answered after the deadline of the request
  */
-public record ServerAnswer(Server server, NodeClient.Response http, boolean inOlderForm) {
+public record ServerAnswer(
+        Server server, NodeClient.Response http, boolean inOlderForm, boolean afterDeadline) {
 
     /** About five lines of a terminal. */
     private static final int MAX_REASON_CHARS = 400;
 
+    /** A proxy refuses with a page of HTML. */
+    private static final Pattern PAGE_TITLE = Pattern.compile("<title>([^<]+)</title>");
+
     public ServerAnswer(Server server, NodeClient.Response http) {
-        this(server, http, false);
+        this(server, http, false, false);
     }
 
     public int status() {
@@ -54,6 +62,11 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** Whether a request for a key was carried out: a read may also find no value, or several. */
     public boolean succeeded() {
         return http.ok() || status() == 300 || status() == 404;
+    }
+
+    /** Whether the answer says that the request was refused, and has changed nothing. */
+    public boolean isRejected() {
+        return json().path("outcome").asString("").equals(RequestOutcome.REJECTED.word());
     }
 
     /** Returns the context of a cart, or an empty text. */
@@ -89,8 +102,9 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
         String title = json().path("title").asString("");
-        String other =
-                title.isEmpty() ? ValueTextDecoder.truncate(http.text(), MAX_REASON_CHARS) : title;
+        Matcher page = PAGE_TITLE.matcher(http.text());
+        String text = page.find() ? page.group(1) : http.text();
+        String other = title.isEmpty() ? ValueTextDecoder.truncate(text, MAX_REASON_CHARS) : title;
         String detail = http.detail();
         return ClientException.ofRefusal(
                 server.name(), status(), detail.isEmpty() ? other : detail);

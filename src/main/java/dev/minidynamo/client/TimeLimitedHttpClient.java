@@ -81,7 +81,8 @@ public final class TimeLimitedHttpClient {
         try {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException(cause.getMessage(), cause);
         } catch (TimeoutException e) {
             throw new HttpTimeoutException(
                     "the answer was not complete within " + timeout.toMillis() + " ms");

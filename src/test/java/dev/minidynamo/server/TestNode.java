@@ -63,6 +63,8 @@ public final class TestNode implements AutoCloseable {
                     QuorumMode.SLOPPY,
                     OPEN);
 
+    private final AtomicLong wallAheadMillis = new AtomicLong();
+
     public final MemoryReplica replica = new MemoryReplica();
     public final LinkFaults faults = new LinkFaults(true, System::nanoTime);
     public final EventLoop loop;
@@ -188,6 +190,10 @@ public final class TestNode implements AutoCloseable {
         ahead.addAndGet(time.toNanos());
     }
 
+    public void setClockForward(Duration time) {
+        wallAheadMillis.addAndGet(time.toMillis());
+    }
+
     /** The system's clock, ahead by what the test says. */
     private final class AdvancedClock implements Clock {
 
@@ -195,7 +201,7 @@ public final class TestNode implements AutoCloseable {
 
         @Override
         public long wallMillis() {
-            return system.wallMillis();
+            return system.wallMillis() + wallAheadMillis.get();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.config.CommandException;
 
@@ -137,6 +138,13 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 .commandLine()
                 .getErr()
                 .println("mini-dynamo: " + TerminalText.escape(text));
+    }
+
+    /** Warns if a write that the client has given up may still win. */
+    final void warnOfOpenWrites(KeyClient nodes) {
+        if (!nodes.warning().isEmpty()) {
+            printError(nodes.warning());
+        }
     }
 
     /** Whether the user has given this option. Otherwise it has its default value. */

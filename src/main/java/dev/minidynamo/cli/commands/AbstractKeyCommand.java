@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 
@@ -20,7 +21,12 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     }
 
     final ServerAnswer send(KeyLine line, KeyQuery query) {
-        return client.client().send(line, mode.addTo(query));
+        KeyClient nodes = client.client();
+        try {
+            return nodes.send(line, mode.addTo(query));
+        } finally {
+            warnOfOpenWrites(nodes);
+        }
     }
 
     /** Reports the result of a write, and returns the exit status. */

@@ -123,6 +123,8 @@ public final class BenchCommand extends AbstractClientCommand {
                                     entry -> LoadRun.KEY.matcher(entry.keyEncoded()).matches(),
                                     keys -> progress.keys(keys, "deleted"))
                             .deleted();
+        } finally {
+            warnOfOpenWrites(nodes);
         }
         json(Map.of("removed", removed));
         printLine("keys deleted: " + removed + ".");

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.server.config.CommandException;
@@ -72,8 +73,8 @@ public final class DeleteCommand extends AbstractKeyCommand {
     }
 
     private int deleteMany(String beginning) {
-        KeyDeletion deletion =
-                new KeyDeletion(client.patientClient(), mode.addTo(KeyQuery.NONE.w(w)));
+        KeyClient nodes = client.patientClient();
+        KeyDeletion deletion = new KeyDeletion(nodes, mode.addTo(KeyQuery.NONE.w(w)));
         try (ProgressLine progress = progressLine()) {
             KeyDeletion.Count count =
                     deletion.count(utf8(beginning), keys -> progress.keys(keys, "counted"));
@@ -99,6 +100,8 @@ public final class DeleteCommand extends AbstractKeyCommand {
             }
             printLine("keys deleted: " + result.deleted() + ".");
             return OK;
+        } finally {
+            warnOfOpenWrites(nodes);
         }
     }
 

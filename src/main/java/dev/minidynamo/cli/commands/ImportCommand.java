@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyImport;
 import dev.minidynamo.client.files.ImportFile;
@@ -196,14 +197,15 @@ public final class ImportCommand extends AbstractClientCommand {
                     counts = soFar;
                     progress.keys(soFar.total(), "imported");
                 };
-        counts =
-                new KeyImport(
-                                client.patientClient(),
-                                mode.addTo(KeyQuery.NONE),
-                                missing,
-                                onProgress)
-                        .run(opened.entries());
-        progress.clear();
+        KeyClient nodes = client.patientClient();
+        try {
+            counts =
+                    new KeyImport(nodes, mode.addTo(KeyQuery.NONE), missing, onProgress)
+                            .run(opened.entries());
+        } finally {
+            progress.clear();
+            warnOfOpenWrites(nodes);
+        }
         long skipped = counts.total() - counts.stored();
         json(
                 Map.of(

@@ -15,16 +15,15 @@ import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 
-import tools.jackson.databind.JsonNode;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * Carries out many requests by {@code POST /kv}. It splits them into batches, and repeats the lines
@@ -39,8 +38,8 @@ final class BatchSender {
     /** With this size, lines stay within the limit of a batch however they are escaped. */
     static final int BYTES_PER_BATCH = KeyLimits.MAX_BATCH_BYTES / 8;
 
-    /** A line that is larger than a batch is sent alone, as a single request. */
-    private static final int MAX_LINE_BYTES = BYTES_PER_BATCH;
+    /** A batch that takes less time than this is followed by a larger one. */
+    private static final Duration QUICK = KeyClient.WRITE_TIME.dividedBy(4);
 
     private final KeyClient client;
     private final KeyQuery query;
@@ -49,6 +48,14 @@ final class BatchSender {
     private @Nullable List<byte[]> cartPrefixes;
 
     private volatile Support support = Support.UNKNOWN;
+
+    /** Lowered when a proxy refuses a batch. A larger line is sent as a single request. */
+    private long maxBytes = BYTES_PER_BATCH;
+
+    /** The size of the next batch, and the time until its deadline. A slow line changes both. */
+    private long nextBytes = BYTES_PER_BATCH;
+
+    private Duration allowed = KeyClient.WRITE_TIME;
 
     private enum Support {
         UNKNOWN,
@@ -88,24 +95,8 @@ final class BatchSender {
     List<LineResult> send(List<KeyLine> requests) {
         askForSupport();
         Sending sending = new Sending(requests);
-        int from = 0;
-        while (from < requests.size() && sending.succeeds(from, endOfBatch(requests, from))) {
-            from = endOfBatch(requests, from);
-        }
+        sending.run();
         return List.of(sending.results);
-    }
-
-    private static int endOfBatch(List<KeyLine> requests, int from) {
-        int end = from + 1;
-        long bytes = requests.get(from).bytes();
-        while (end < requests.size() && end - from < LINES_PER_BATCH) {
-            bytes += requests.get(end).bytes();
-            if (bytes > BYTES_PER_BATCH) {
-                break;
-            }
-            end++;
-        }
-        return end;
     }
 
     /** The requests of one call, and their results so far. */
@@ -124,36 +115,51 @@ final class BatchSender {
             Arrays.fill(results, LineResult.NOT_ATTEMPTED);
         }
 
-        /** Sends one batch, and repeats its lines for as long as that is worthwhile. */
-        boolean succeeds(int from, int to) {
+        /** Sends batches of the lines that are still open, for as long as that is worthwhile. */
+        void run() {
             int failedAttempts = 0;
-            List<Integer> open = open(from, to);
-            while (!open.isEmpty()) {
+            List<Integer> batch = nextBatch(0);
+            while (!batch.isEmpty()) {
                 int finalFailure = firstFinalFailure;
+                long limit = maxBytes;
                 if (support == Support.SINGLE_REQUESTS
-                        || requests.get(from).bytes() > MAX_LINE_BYTES) {
-                    sendSingly(open);
+                        || requests.get(batch.getFirst()).bytes() > maxBytes) {
+                    sendSingly(batch);
                 } else {
-                    post(open);
+                    post(batch);
                 }
-                List<Integer> left = open(from, to);
-                boolean advanced = left.size() < open.size() || firstFinalFailure < finalFailure;
+                boolean advanced =
+                        batch.stream().anyMatch(index -> results[index].succeeded())
+                                || firstFinalFailure < finalFailure
+                                || maxBytes < limit;
                 failedAttempts = advanced ? 0 : failedAttempts + 1;
                 if (!advanced
                         && support == Support.BATCHES
                         && !client.awaitNextAttempt(failedAttempts)) {
-                    return false;
+                    return;
                 }
-                open = left;
+                batch = nextBatch(batch.getFirst());
             }
-            return firstFinalFailure >= to;
         }
 
-        private List<Integer> open(int from, int to) {
-            return IntStream.range(from, Math.min(to, firstFinalFailure))
-                    .filter(index -> !results[index].succeeded())
-                    .boxed()
-                    .toList();
+        /** Returns the first lines that have not succeeded, at least one if there is any. */
+        private List<Integer> nextBatch(int from) {
+            List<Integer> batch = new ArrayList<>();
+            long bytes = 0;
+            for (int i = from; i < firstFinalFailure && batch.size() < LINES_PER_BATCH; i++) {
+                if (!results[i].succeeded()) {
+                    bytes += requests.get(i).bytes();
+                    if (bytes > Math.min(nextBytes, maxBytes) && !batch.isEmpty()) {
+                        break;
+                    }
+                    batch.add(i);
+                }
+            }
+            return batch;
+        }
+
+        private long bytesOf(List<Integer> batch) {
+            return batch.stream().mapToLong(index -> requests.get(index).bytes()).sum();
         }
 
         /** A repetition replaces what a failed write of a cart may have stored. */
@@ -172,13 +178,27 @@ final class BatchSender {
         // ---- batches
 
         private void post(List<Integer> open) {
-            ServerAnswer answer;
+            long startNanos = System.nanoTime();
+            boolean late = false;
             try {
-                answer = client.post(encode(open), query);
+                ServerAnswer answer = client.post(encode(open), query, allowed);
+                late = answer.afterDeadline();
+                recordAll(open, answer);
             } catch (ClientException noAnswer) {
                 open.forEach(index -> record(index, unknown(noAnswer), false));
-                return;
             }
+            boolean quick = System.nanoTime() - startNanos < QUICK.toNanos();
+            boolean anySucceeded = open.stream().anyMatch(index -> results[index].succeeded());
+            if (anySucceeded && quick) {
+                nextBytes = Math.min(2 * nextBytes, BYTES_PER_BATCH);
+                allowed = KeyClient.WRITE_TIME;
+            } else if (!anySucceeded && !quick) {
+                nextBytes = 1 + bytesOf(open) / 4;
+                allowed = late ? client.moreTimeThan(allowed) : allowed;
+            }
+        }
+
+        private void recordAll(List<Integer> open, ServerAnswer answer) {
             BatchResponse response = AnswerReader.batch(answer.http().bytes());
             List<BatchResponse.Result> lines = response == null ? null : response.results();
             Integer invalidLine = response == null ? null : response.line();
@@ -197,6 +217,8 @@ final class BatchSender {
                 } else {
                     post(open.subList(0, invalidLine - 1));
                 }
+            } else if (answer.status() == 413) {
+                maxBytes = Math.min(maxBytes, bytesOf(open) / 2);
             } else {
                 LineResult all =
                         answer.http().ok() ? unknown(answer.notANode()) : failureOf(answer);
@@ -258,8 +280,7 @@ final class BatchSender {
             boolean reads = request.action() == KeyLine.Action.GET;
             return new LineResult(reads ? read : RequestOutcome.WRITTEN, answer.context(), null);
         }
-        boolean expiredMeanwhile =
-                puts && request.aliveAt(System.currentTimeMillis()).values().isEmpty();
+        boolean expiredMeanwhile = puts && request.aliveAt(client.nowMillis()).values().isEmpty();
         return expiredMeanwhile
                 ? new LineResult(RequestOutcome.EXPIRED, "", null)
                 : failureOf(answer);
@@ -270,13 +291,7 @@ final class BatchSender {
     }
 
     private static LineResult failureOf(ServerAnswer answer) {
-        JsonNode problem = answer.http().as(JsonNode.class);
-        boolean rejected =
-                answer.status() < 500
-                        || (problem != null
-                                && problem.path("outcome")
-                                        .asString("")
-                                        .equals(RequestOutcome.REJECTED.word()));
+        boolean rejected = answer.status() < 500 || answer.isRejected();
         return new LineResult(
                 rejected ? RequestOutcome.REJECTED : RequestOutcome.INDETERMINATE,
                 answer.context(),

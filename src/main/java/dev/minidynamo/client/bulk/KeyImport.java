@@ -22,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -68,6 +70,10 @@ public final class KeyImport {
         }
     }
 
+    /** How long entries wait for more input, as from a slow pipe, before they are stored. */
+    private static final long MAX_WAIT_MILLIS = 500;
+
+    private final KeyClient client;
     private final BatchSender sender;
     private final boolean onlyMissing;
     private final Consumer<Counts> progress;
@@ -79,6 +85,7 @@ public final class KeyImport {
      */
     public KeyImport(
             KeyClient client, KeyQuery query, boolean onlyMissing, Consumer<Counts> progress) {
+        this.client = client;
         this.sender = new BatchSender(client, query);
         this.onlyMissing = onlyMissing;
         this.progress = progress;
@@ -92,12 +99,20 @@ public final class KeyImport {
      * @throws IOException if the file cannot be read; the entries that were read are stored
      */
     public Counts run(KeySource file) throws IOException {
-        ExecutorService thread = Executors.newSingleThreadExecutor();
+        // One thread stores, and the other looks for entries that wait.
+        ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
         try {
-            new Reading(thread).readAll(file);
+            Reading reading = new Reading(threads);
+            var _ =
+                    threads.scheduleWithFixedDelay(
+                            reading::passIfIdle,
+                            MAX_WAIT_MILLIS,
+                            MAX_WAIT_MILLIS,
+                            TimeUnit.MILLISECONDS);
+            reading.readAll(file);
             return counts;
         } finally {
-            thread.shutdownNow();
+            threads.shutdownNow();
         }
     }
 
@@ -135,7 +150,7 @@ public final class KeyImport {
             }
         }
 
-        private void add(KeyLine request, int line) {
+        private synchronized void add(KeyLine request, int line) {
             boolean isRead = onlyMissing || sender.mayBeCart(request.key());
             // The read for a repeated key has to find what the earlier entry has stored.
             if (isRead && keysToRead.contains(Key.of(request.key()))) {
@@ -163,7 +178,13 @@ public final class KeyImport {
             bytes = 0;
         }
 
-        private void finish() {
+        synchronized void passIfIdle() {
+            if (!part.isEmpty() && storing.state() == Future.State.SUCCESS) {
+                pass();
+            }
+        }
+
+        private synchronized void finish() {
             pass();
             OrderedExecutor.resultOf(storing);
         }
@@ -172,7 +193,8 @@ public final class KeyImport {
     // ---- storing one part
 
     private void store(List<Entry> part) {
-        long nowMillis = System.currentTimeMillis();
+        // Either time can be ahead. If both are behind, the nodes skip what has expired.
+        long nowMillis = Math.min(System.currentTimeMillis(), client.nowMillis());
         for (Entry entry : part) {
             entry.request = entry.request.aliveAt(nowMillis);
             entry.fate = entry.request.values().isEmpty() ? Fate.EXPIRED : Fate.NOT_STORED;

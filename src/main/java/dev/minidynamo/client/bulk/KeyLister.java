@@ -24,11 +24,11 @@ public final class KeyLister {
     /** A page is requested while the previous one is processed, unless its values exceed this. */
     private static final long MAX_BYTES_TO_READ_AHEAD = 2 << 20;
 
+    /** One page is parsed at a time in this process, because that takes several times its size. */
+    private static final Object PARSING = new Object();
+
     private final KeyClient client;
     private final KeyQuery query;
-
-    /** The one page that is received and parsed at a time in this process, to bound its memory. */
-    private static final Object RECEIVING = new Object();
 
     public KeyLister(KeyClient client, KeyQuery query) {
         this.client = client;
@@ -64,16 +64,17 @@ public final class KeyLister {
     }
 
     private KeyPage page(byte[] prefix, String cursor, int limit) {
-        synchronized (RECEIVING) {
-            ServerAnswer answer = client.list(prefix, cursor, limit, query);
-            if (!answer.succeeded()) {
-                throw answer.refusal();
-            }
-            KeyPage page = AnswerReader.page(answer.http().bytes());
-            if (page == null) {
-                throw answer.notANode();
-            }
-            return page;
+        ServerAnswer answer = client.list(prefix, cursor, limit, query);
+        if (!answer.succeeded()) {
+            throw answer.refusal();
         }
+        KeyPage page;
+        synchronized (PARSING) {
+            page = AnswerReader.page(answer.http().bytes());
+        }
+        if (page == null) {
+            throw answer.notANode();
+        }
+        return page;
     }
 }

@@ -70,8 +70,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
         try {
             return work.get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClientException(ClientException.Kind.FAILED, "the work was interrupted");
+            throw ClientException.interrupted();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException refused) {
                 throw refused;

@@ -31,6 +31,9 @@ public record ImportPreview(
     public record Entry(Key key, String value) {
 
         static Entry of(KeyLine line) {
+            if (line.values().isEmpty()) {
+                return new Entry(Key.of(line.key()), "no value");
+            }
             ValueToWrite value = line.values().getFirst();
             String text = ValueTextDecoder.decode(value.bytes(), value.contentType());
             String shown =

@@ -78,9 +78,8 @@ public final class TrafficGenerator {
 
     /**
      * The time to live of a key. It removes keys that the dashboard cannot delete: those of a
-     * dashboard that was killed, and a write that a paused node received and carries out when it is
-     * resumed. It is much longer than a run and than any link fault, because a copy that expires on
-     * the other side of a split looks as if the split had destroyed it.
+     * dashboard that was killed. It is much longer than a run and than any link fault, because a
+     * copy that expires on the other side of a split looks as if the split had destroyed it.
      */
     static final Duration TTL = Duration.ofHours(1);
 

@@ -30,7 +30,7 @@ public record CoordinatorOptions(
     private static final long FALLBACK_AFTER_MILLIS = 400;
 
     /** Clocks that are synchronised by NTP stay well within this. */
-    private static final long MAX_DRIFT_MILLIS = 500;
+    public static final long MAX_DRIFT_MILLIS = 500;
 
     /** A write to healthy replicas is complete long before this. */
     private static final long YOUNG_MILLIS = 1_000;

@@ -144,9 +144,14 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void nodesOfTheEighthReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.EIGHTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheNinthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.NINTH.get());
     }
 
     @Test

@@ -25,7 +25,10 @@ public enum ReleasedJar {
     /** With the purge horizon; a node believes every removal that a member reports. */
     SEVENTH("219a0981", "target", "-Dexec.skip=true"),
     /** The last one without batches, and the last that calls itself 1.0.0. */
-    EIGHTH("ecb96cbb", "target", "-Dexec.skip=true");
+    EIGHTH("ecb96cbb", "target", "-Dexec.skip=true"),
+
+    /** With batches and values that are set aside, and without deadlines. */
+    NINTH("b40ac37f", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

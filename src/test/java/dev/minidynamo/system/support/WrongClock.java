@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Sets the wall clock of one process off, by way of libfaketime. */
-final class WrongClock {
+public final class WrongClock {
 
     private static final String LIBRARY = "libfaketimeMT.so.1";
 
@@ -19,7 +19,7 @@ final class WrongClock {
     private WrongClock() {}
 
     /** The environment of a process whose wall clock is off by {@code seconds}. */
-    static Map<String, String> environment(int seconds) {
+    public static Map<String, String> environment(int seconds) {
         return Map.of(
                 "LD_PRELOAD",
                 library(),

@@ -1,0 +1,100 @@
+package dev.minidynamo.client.bulk;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.client.Server;
+import dev.minidynamo.server.http.RawHttp;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.function.ToIntFunction;
+
+/** A proxy before one node, which a test can make slow, silent, strict about sizes, or older. */
+final class UnreliableProxy implements AutoCloseable {
+
+    /** A write or a batch as it has arrived; the deadline is null if it had none. */
+    record Write(
+            String method,
+            String target,
+            String headers,
+            byte[] body,
+            Long deadline,
+            long arrivedMillis) {}
+
+    final List<Write> writes = new CopyOnWriteArrayList<>();
+
+    /**
+     * Returns the status with which to answer a write instead of the node: -1 for none, 0 to pass
+     * it on.
+     */
+    volatile ToIntFunction<Write> instead = _ -> 0;
+
+    /** Whether the node's answers lose the time, as those of an older release. */
+    volatile boolean older;
+
+    private final int nodePort;
+    private final HttpServer server;
+
+    UnreliableProxy(int nodePort) throws IOException {
+        this.nodePort = nodePort;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(Executors.newCachedThreadPool());
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    Server server() {
+        return new Server("proxy", "127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** Passes a request on to the node, as a paused node reads it after it has resumed. */
+    RawHttp.Answer deliver(Write write) throws IOException {
+        return RawHttp.send(nodePort, write.method, write.target, write.headers, write.body);
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String deadline = exchange.getRequestHeaders().getFirst(KeyHeaders.DEADLINE);
+            Write request =
+                    new Write(
+                            exchange.getRequestMethod(),
+                            exchange.getRequestURI().toString(),
+                            deadline == null ? "" : KeyHeaders.DEADLINE + ": " + deadline + "\r\n",
+                            exchange.getRequestBody().readAllBytes(),
+                            deadline == null ? null : Long.valueOf(deadline),
+                            System.currentTimeMillis());
+            boolean isWrite = !List.of("GET", "OPTIONS").contains(request.method);
+            if (isWrite) {
+                writes.add(request);
+            }
+            int status = isWrite ? instead.applyAsInt(request) : 0;
+            if (status > 0) {
+                exchange.sendResponseHeaders(status, -1);
+            } else if (status == 0) {
+                answer(exchange, deliver(request));
+            }
+        }
+    }
+
+    private void answer(HttpExchange exchange, RawHttp.Answer answer) throws IOException {
+        for (String name : List.of("Content-Type", KeyHeaders.REPLICAS, KeyHeaders.TIME)) {
+            if (answer.header(name) != null && !(older && name.equals(KeyHeaders.TIME))) {
+                exchange.getResponseHeaders().set(name, answer.header(name));
+            }
+        }
+        exchange.sendResponseHeaders(
+                answer.status(), answer.body().length == 0 ? -1 : answer.body().length);
+        exchange.getResponseBody().write(answer.body());
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
