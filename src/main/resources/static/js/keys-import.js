@@ -1,4 +1,4 @@
-// Import works without this file. It sends a large file in parts, and renews the first keys when a choice changes.
+// Import works without this file. It sends a large file in parts, and renews the preview while the file is checked, and when a choice changes.
 import { renew } from "./part.js";
 
 /** Small enough for the dashboard's memory, and for the limits of usual proxies. */
@@ -59,19 +59,32 @@ async function upload(file, maxBytes, progress) {
 /** @param {HTMLFormElement} form */
 function followChoices(form) {
   let timer;
+  let renamed = false; // a choice has changed the names of the fields, so the page suggests the key anew
   let renewal = Promise.resolve();
   const show = async () => {
     const query = new URLSearchParams(new FormData(form));
     query.delete("shown");
+    query.delete("shownPrefix");
+    const suggestsKey = renamed;
+    renamed = false;
+    if (suggestsKey) query.delete("field");
     try {
-      await renew(`keys?import&${query}`, "file-kind", "import-field", "preview");
+      await renew(`keys?import&${query}`, "file-kind", "key-fields", "preview");
+      if (suggestsKey) for (const field of form.querySelectorAll("[name=field]")) field.value = field.querySelector("[selected]")?.value ?? "";
       history.replaceState(null, "", `keys?import&${query}`);
     } catch {
-      // Import then shows the first keys again before it stores any.
+      // Import then shows the preview again before it stores anything.
     }
+    if (document.querySelector("#checking")) showSoon();
   };
-  form.addEventListener("input", () => {
+  const showSoon = () => {
     clearTimeout(timer);
     timer = setTimeout(() => (renewal = renewal.then(show)), PAUSE_IN_TYPING_MILLIS);
+  };
+  form.addEventListener("input", ({ target }) => {
+    renamed ||= "renames" in target.dataset;
+    showSoon();
   });
+  form.addEventListener("submit", () => clearTimeout(timer));
+  if (document.querySelector("#checking")) showSoon();
 }

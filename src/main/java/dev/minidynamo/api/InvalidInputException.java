@@ -3,7 +3,7 @@ package dev.minidynamo.api;
 /**
  * Thrown if a file or a batch cannot be read. The message says what is wrong, and what is valid.
  */
-public final class InvalidInputException extends RuntimeException {
+public class InvalidInputException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 

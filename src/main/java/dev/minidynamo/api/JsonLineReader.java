@@ -115,16 +115,36 @@ public final class JsonLineReader implements KeySource {
         } catch (JacksonIOException e) {
             throw e.getCause();
         } catch (StreamConstraintsException e) {
-            throw tooLarge();
+            throw new InvalidInputException(sentenceOf(e));
         } catch (JacksonException e) {
             line = inLine || e.getLocation() == null ? line : e.getLocation().getLineNr();
             String reason = reasonOf(e);
             if (!inLine && reason.contains("'INCOMPLETE'")) {
                 throw new InvalidInputException("the export that wrote this file broke off here.");
             }
-            throw new InvalidInputException(
-                    inLine ? "invalid JSON: " + reason + "." : reason + "; " + EXAMPLE);
+            throw new InvalidInputException(inLine ? sentenceOf(e) : reason + "; " + EXAMPLE);
         }
+    }
+
+    /** Says why the parser has stopped: which of its limits is reached, or what is invalid. */
+    public static String sentenceOf(JacksonException stopped) {
+        if (!(stopped instanceof StreamConstraintsException)) {
+            return "invalid JSON: " + reasonOf(stopped) + ".";
+        }
+        // The library names the limit only in its message.
+        String limit = stopped.getOriginalMessage();
+        StreamReadConstraints limits = JSON.streamReadConstraints();
+        if (limit.contains("NestingDepth")) {
+            return "the JSON is nested more than " + limits.getMaxNestingDepth() + " levels deep.";
+        }
+        if (limit.contains("NumberLength")) {
+            return "a number has more than "
+                    + limits.getMaxNumberLength()
+                    + " digits; write it as a text.";
+        }
+        return limit.contains("NameLength")
+                ? "the name of a field has more than " + limits.getMaxNameLength() + " characters."
+                : tooLarge().sentence();
     }
 
     /** Omits the list of all tokens that JSON allows at a place, which follows a colon. */

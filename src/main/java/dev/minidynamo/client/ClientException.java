@@ -1,5 +1,7 @@
 package dev.minidynamo.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** Thrown if requests to a cluster fail. The message is for the user, and ends with a full stop. */
 public final class ClientException extends RuntimeException {
 
@@ -17,7 +19,11 @@ public final class ClientException extends RuntimeException {
     private final Kind kind;
 
     public ClientException(Kind kind, String sentence) {
-        super(sentence.endsWith(".") ? sentence : sentence + ".");
+        this(kind, sentence, null);
+    }
+
+    public ClientException(Kind kind, String sentence, @Nullable Throwable cause) {
+        super(sentence.endsWith(".") ? sentence : sentence + ".", cause);
         this.kind = kind;
     }
 

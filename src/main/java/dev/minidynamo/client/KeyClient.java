@@ -1,5 +1,6 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyPage;
@@ -234,6 +235,16 @@ public final class KeyClient {
                                     deadline,
                                     wait);
                         }));
+    }
+
+    /** Returns the limits of the cluster, or {@link KeyApiDescription#UNKNOWN}. */
+    public KeyApiDescription describe() {
+        ServerAnswer answer =
+                whileUnavailable(() -> ask(server -> new ServerAnswer(server, options(server))));
+        KeyApiDescription description = answer.ok() ? answer.as(KeyApiDescription.class) : null;
+        return description != null && description.maxValueBytes() > 0
+                ? description
+                : KeyApiDescription.UNKNOWN;
     }
 
     /** Returns the prefixes of carts, or null if the server runs an older release. */

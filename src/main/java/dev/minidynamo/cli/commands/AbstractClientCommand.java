@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -21,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -52,7 +54,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         try {
             int status = run();
-            requireWritten(out());
+            if (status == OK) {
+                requireWritten(out());
+            }
             return status;
         } catch (CommandException refused) {
             throw reported(refused);
@@ -150,6 +154,10 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     /** Whether the user has given this option. Otherwise it has its default value. */
     final boolean isGiven(String option) {
         return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    final List<OptionSpec> givenOptions() {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions();
     }
 
     /** Reports a server's error answer, and returns the exit status. */

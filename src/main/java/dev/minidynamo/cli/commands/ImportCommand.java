@@ -1,93 +1,69 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyImport;
+import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOptions;
-import dev.minidynamo.client.files.ImportPreview;
+import dev.minidynamo.client.files.ImportQuestion;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /** {@code import}: stores the keys of an export, or the records of a table or of JSON. */
 @Command(
         name = "import",
         description = {
-            "Stores the keys of a file that export wrote. With --key, stores each record of a table"
-                    + " or of JSON as one value.",
-            "The file may be gzipped. If the command stops at an error, all entries before it have"
-                    + " been stored."
+            "Stores the keys of a file that export wrote. If it stops at an error, all lines before"
+                    + " it have been stored.",
+            "With --key, stores each record of a table or of JSON as one value. It checks the whole"
+                    + " file first, and names the option for whatever is not clear.",
+            "The file may be gzipped."
         })
 public final class ImportCommand extends AbstractClientCommand {
 
     private static final int ENTRIES_PER_PROGRESS = 10_000;
 
+    /** The default of the setting {@code max-value-bytes}. */
+    private static final int USUAL_MAX_VALUE_BYTES = 1 << 20;
+
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
     @Mixin private final ClientOptions.Mode mode = new ClientOptions.Mode();
+    @Mixin private final ImportFlags flags = new ImportFlags();
 
     @Option(names = "--missing", description = "Store only keys that do not exist yet.")
     private boolean missing;
 
     @Option(
+            names = "--only",
+            paramLabel = "PREFIX",
+            description =
+                    "Store only the keys that begin with this text. Repeat the option for more.")
+    private List<String> only = List.of();
+
+    @Option(
             names = "--dry-run",
             description = "Show the first keys and values, check the file, and store nothing.")
     private boolean dryRun;
-
-    @Option(
-            names = "--key",
-            paramLabel = "FIELD",
-            description =
-                    "The column or field that has the key of a record. A field within an object is"
-                            + " written as owner.id.")
-    private @Nullable String keyField;
-
-    @Option(
-            names = "--prefix",
-            paramLabel = "TEXT",
-            description = "With --key: the text with which every key begins.")
-    private @Nullable String prefix;
-
-    @Option(
-            names = "--charset",
-            paramLabel = "NAME",
-            description =
-                    "With --key: the file's charset, such as windows-1252 (default: UTF-8, or"
-                            + " UTF-16 if the file shows it).")
-    private @Nullable String charset;
-
-    @Option(
-            names = "--separator",
-            paramLabel = "CHARACTER",
-            description =
-                    "With --key: what separates the cells of a table, or tab (default: what the"
-                            + " header shows).")
-    private @Nullable String separator;
-
-    @Option(
-            names = "--array",
-            paramLabel = "FIELD",
-            description =
-                    "With --key: the array that has the records, if a JSON object has several.")
-    private @Nullable String array;
 
     @Parameters(
             index = "0",
@@ -96,30 +72,49 @@ public final class ImportCommand extends AbstractClientCommand {
             description = "The file to import (default: the standard input).")
     private String file = "-";
 
-    private KeyImport.Counts counts = KeyImport.Counts.NONE;
+    private volatile KeyImport.Counts counts = KeyImport.Counts.NONE;
+
+    /** What the check has seen. */
+    private final List<KeyLine> first = new ArrayList<>();
+
+    private long checked;
+    private int largestValueBytes;
 
     @Override
     int run() {
-        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
+        if (only.contains("")) { // probably a variable that is not set
+            throw new CommandException("--only is empty; to import all keys, leave it out.");
+        }
+        ImportOptions options = flags.toOptions();
+        try (RereadableInput input = new RereadableInput(file, options.choosesKeys() && !dryRun);
                 ProgressLine progress = progressLine()) {
-            ImportFile opened =
-                    new ImportFile(
-                            in,
-                            ImportOptions.parse(
-                                    keyField,
-                                    Objects.requireNonNullElse(prefix, ""),
-                                    charset,
-                                    separator,
-                                    array));
-            requireKeys(opened);
+            ImportFile opened = new ImportFile(input.first(), options);
+            requireKeys(opened, options);
             if (dryRun) {
-                check(opened, progress);
-            } else {
-                store(opened, progress);
+                preview(opened, progress);
+                return OK;
             }
+            KeyClient nodes = client.patientClient();
+            int maxValueBytes =
+                    opened.isExport()
+                            ? KeyLimits.MAX_VALUE_BYTES
+                            : nodes.describe().maxValueBytes();
+            // A pipe with one record after the other may never end.
+            if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
+                input.readOnlyOnce();
+            } else {
+                check(opened, maxValueBytes, progress);
+                opened = new ImportFile(input.second(), options);
+            }
+            store(opened, maxValueBytes, nodes, progress);
             return OK;
         } catch (InvalidInputException invalid) {
-            throw new CommandException(invalid.sentence());
+            throw new CommandException(
+                    invalid.sentence() + " Nothing was stored." + advice(invalid));
+        } catch (ClientException failure) {
+            throw new CommandException(
+                    toCommandException(failure).exitStatus(),
+                    failure.sentence() + advice(failure.getCause()));
         } catch (IOException e) {
             throw new CommandException(
                     "%s cannot be read: %s.%s"
@@ -138,101 +133,130 @@ public final class ImportCommand extends AbstractClientCommand {
         return file.equals("-") ? "the standard input" : file;
     }
 
-    private void requireKeys(ImportFile opened) {
-        if (keyField == null && !opened.isExport()) {
+    private String advice(@Nullable Throwable error) {
+        return flags.advice(error, givenOptions(), file);
+    }
+
+    private void requireKeys(ImportFile opened, ImportOptions options) {
+        if (opened.isExport() && !options.given().isEmpty()) {
             throw new CommandException(
-                    ("%s is no export, whose lines look like {\"key\":\"a\",\"value\":\"1\"}, but"
-                         + " %s. It has the %ss %s. To store each record under one of them, type:"
-                         + " import --key=%s%s")
+                    "--%s needs --key; an export has its own keys, and --only chooses among them."
+                            .formatted(options.given().keySet().iterator().next().word()));
+        }
+        try {
+            opened.requireSettled();
+        } catch (ImportQuestion question) {
+            if (options.choosesKeys()) {
+                throw question;
+            }
+            throw new CommandException(
+                    "%s is no export, whose lines look like {\"key\":\"a\",\"value\":\"1\"}, but %s. %s%s"
                             .formatted(
                                     fileName(),
                                     opened.description(),
-                                    opened.fieldNoun(),
-                                    opened.fieldList(),
-                                    quoted(
-                                            Objects.requireNonNullElse(
-                                                    opened.suggestedField(), "FIELD")),
-                                    file.equals("-") ? "" : " " + quoted(file)));
-        }
-        if (keyField == null
-                && Stream.of(prefix, charset, separator, array).anyMatch(Objects::nonNull)) {
-            throw new CommandException(
-                    "--prefix, --charset, --separator and --array need --key; an export has its own"
-                            + " keys.");
+                                    StringUtils.capitalize(question.sentence()),
+                                    advice(question)));
         }
     }
 
-    private static String quoted(String word) {
-        return word.matches("[\\w./:@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    private KeySource entriesOf(ImportFile opened, int maxValueBytes) throws IOException {
+        List<byte[]> prefixes = only.stream().map(AbstractKeyCommand::utf8).toList();
+        return opened.entries(
+                key -> prefixes.isEmpty() || prefixes.stream().anyMatch(Key.of(key)::startsWith),
+                maxValueBytes);
     }
 
-    private void check(ImportFile opened, ProgressLine progress) throws IOException {
-        ImportPreview preview =
-                ImportPreview.of(
-                        opened.entries(),
-                        entries -> {
-                            if (entries % ENTRIES_PER_PROGRESS == 0) {
-                                progress.keys(entries, "checked");
+    private ImportCheck check(ImportFile opened, int maxValueBytes, ProgressLine progress)
+            throws IOException {
+        ImportCheck check =
+                ImportCheck.of(
+                        entriesOf(opened, maxValueBytes),
+                        opened.ledger(),
+                        missing,
+                        (entry, _, _) -> {
+                            if (dryRun && first.size() < ImportCheck.FIRST_ENTRIES) {
+                                first.add(entry);
                             }
-                            return true;
+                            entry.values()
+                                    .forEach(value ->
+                                            largestValueBytes =
+                                                    Math.max(
+                                                            largestValueBytes,
+                                                            value.bytes().length));
+                            if (++checked % ENTRIES_PER_PROGRESS == 0) {
+                                progress.keys(checked, "checked");
+                            }
                         });
         progress.clear();
-        ObjectNode result =
-                newJsonObject().put("file", opened.description()).put("entries", preview.entries());
-        ArrayNode first = result.put("repeated", opened.repeated().count()).putArray("first");
-        printEscaped(fileName() + " is " + opened.description() + ".");
-        for (ImportPreview.Entry entry : preview.first()) {
-            first.addObject().put("key", entry.key().toString()).put("value", entry.value());
-            printEscaped("  " + entry.key() + "  " + entry.value());
-        }
-        json(result);
-        printNote(preview.warning());
-        printNote(opened.repeated().summary(missing));
-        printLine("entries checked: " + preview.entries() + ". Nothing was stored.");
+        return check;
     }
 
-    private void store(ImportFile opened, ProgressLine progress) throws IOException {
-        Consumer<KeyImport.Counts> onProgress =
-                soFar -> {
-                    counts = soFar;
-                    progress.keys(soFar.total(), "imported");
-                };
-        KeyClient nodes = client.patientClient();
+    private void preview(ImportFile opened, ProgressLine progress) throws IOException {
+        ImportCheck check = check(opened, KeyLimits.MAX_VALUE_BYTES, progress);
+        printEscaped(fileName() + " is " + opened.description() + ".");
+        List<Map<String, String>> shown = new ArrayList<>();
+        for (KeyLine entry : first) {
+            String key = Key.of(entry.key()).toString();
+            shown.add(new TreeMap<>(Map.of("key", key, "value", ImportCheck.beginningOf(entry))));
+            printEscaped("  " + key + "  " + ImportCheck.beginningOf(entry));
+        }
+        json(
+                new TreeMap<>(
+                        Map.of(
+                                "file",
+                                opened.description(),
+                                "entries",
+                                check.entries(),
+                                "keys",
+                                check.keys(),
+                                "repeated",
+                                check.repeated(),
+                                "lines",
+                                opened.ledger().byField(),
+                                "first",
+                                shown)));
+        if (largestValueBytes > USUAL_MAX_VALUE_BYTES) {
+            printLine(
+                    "the largest value has %d bytes. Nodes take more than 1 MiB only with the setting max-value-bytes."
+                            .formatted(largestValueBytes));
+        }
+        check.summary().forEach(this::printEscaped);
+        String keys = check.keys() == check.entries() ? "" : ", keys: " + check.keys();
+        printLine("entries checked: " + check.entries() + keys + ". Nothing was stored.");
+    }
+
+    private void store(ImportFile opened, int maxValueBytes, KeyClient nodes, ProgressLine progress)
+            throws IOException {
+        KeyImport storing =
+                new KeyImport(
+                        nodes,
+                        mode.addTo(KeyQuery.NONE),
+                        missing,
+                        soFar -> {
+                            counts = soFar;
+                            progress.keys(soFar.total(), "imported");
+                        });
         try {
-            counts =
-                    new KeyImport(nodes, mode.addTo(KeyQuery.NONE), missing, onProgress)
-                            .run(opened.entries());
+            counts = storing.run(entriesOf(opened, maxValueBytes));
         } finally {
             progress.clear();
             warnOfOpenWrites(nodes);
         }
-        long skipped = counts.total() - counts.stored();
+        long skipped = counts.expired() + counts.alreadyThere() + (missing ? counts.repeated() : 0);
         json(
                 Map.of(
                         "stored", counts.stored(),
                         "leftOut", skipped,
                         "expired", counts.expired(),
                         "alreadyThere", counts.alreadyThere(),
-                        "repeated", opened.repeated().count()));
-        printNote(opened.repeated().summary(missing));
-        printSkipped(counts.expired(), "have expired");
-        printSkipped(counts.alreadyThere(), "already exist");
+                        "repeated", counts.repeated(),
+                        "lines", opened.ledger().byField()));
+        opened.ledger().summary(storing.repeated()).forEach(this::printEscaped);
+        counts.summary().forEach(this::printLine);
         printLine(
                 "keys stored: "
                         + counts.stored()
                         + (skipped == 0 ? "" : ", skipped: " + skipped)
                         + ".");
-    }
-
-    private void printNote(String sentence) {
-        if (!sentence.isEmpty()) {
-            printEscaped(sentence);
-        }
-    }
-
-    private void printSkipped(long count, String reason) {
-        if (count > 0) {
-            printLine("keys that " + reason + ": " + count + ".");
-        }
     }
 }

@@ -36,12 +36,24 @@ import java.util.function.Predicate;
 public final class KeyImport {
 
     /** The numbers of entries by what has become of them. */
-    public record Counts(long stored, long expired, long alreadyThere) {
+    public record Counts(long stored, long expired, long alreadyThere, long repeated) {
 
-        public static final Counts NONE = new Counts(0, 0, 0);
+        public static final Counts NONE = new Counts(0, 0, 0, 0);
 
         public long total() {
-            return stored + expired + alreadyThere;
+            return stored + expired + alreadyThere + repeated;
+        }
+
+        /** Returns a sentence for each reason for which keys were skipped. */
+        public List<String> summary() {
+            List<String> sentences = new ArrayList<>();
+            if (expired > 0) {
+                sentences.add("keys that have expired: " + expired + ".");
+            }
+            if (alreadyThere > 0) {
+                sentences.add("keys that already exist: " + alreadyThere + ".");
+            }
+            return sentences;
         }
     }
 
@@ -49,6 +61,8 @@ public final class KeyImport {
         STORED,
         EXPIRED,
         ALREADY_THERE,
+        /** An earlier entry has been counted for its key. */
+        REPEATED,
         /** A write has failed, and may still take effect. */
         UNKNOWN,
         NOT_STORED
@@ -77,6 +91,7 @@ public final class KeyImport {
     private final BatchSender sender;
     private final boolean onlyMissing;
     private final Consumer<Counts> progress;
+    private final RepeatedKeys repeated;
     private volatile Counts counts = Counts.NONE;
 
     /**
@@ -89,6 +104,12 @@ public final class KeyImport {
         this.sender = new BatchSender(client, query);
         this.onlyMissing = onlyMissing;
         this.progress = progress;
+        this.repeated = new RepeatedKeys(onlyMissing);
+    }
+
+    /** Returns the keys that several entries had. Call it after the import. */
+    public RepeatedKeys repeated() {
+        return repeated;
     }
 
     /**
@@ -143,7 +164,8 @@ public final class KeyImport {
                                 .formatted(
                                         file.line(),
                                         invalid.sentence(),
-                                        whatIsStored(null, List.of())));
+                                        whatIsStored(null, List.of())),
+                        invalid);
             } catch (IOException unreadable) {
                 finish();
                 throw unreadable;
@@ -300,11 +322,17 @@ public final class KeyImport {
     }
 
     private void count(List<Entry> entries) {
+        for (Entry entry : entries) {
+            if (entry.fate != Fate.EXPIRED && !repeated.add(entry.request.key(), entry.line)) {
+                entry.fate = Fate.REPEATED;
+            }
+        }
         counts =
                 new Counts(
                         counts.stored + number(entries, Fate.STORED),
                         counts.expired + number(entries, Fate.EXPIRED),
-                        counts.alreadyThere + number(entries, Fate.ALREADY_THERE));
+                        counts.alreadyThere + number(entries, Fate.ALREADY_THERE),
+                        repeated.count());
     }
 
     private static long number(List<Entry> entries, Fate fate) {

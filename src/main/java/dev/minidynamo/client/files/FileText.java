@@ -30,13 +30,17 @@ final class FileText extends Reader {
 
     private final Reader decoded;
     private final Charset charset;
+    private final ImportOptions options;
     private boolean begun;
+    private boolean atEnd;
+    private boolean hadBackslashBeforeQuote;
     private boolean atInvalid;
     private long recordChars;
     private int line = 1;
     private char previous;
 
-    FileText(InputStream in, Charset charset) {
+    FileText(InputStream in, Charset charset, ImportOptions options) {
+        this.options = options;
         this.charset = charset;
         this.decoded =
                 new InputStreamReader(
@@ -75,13 +79,31 @@ final class FileText extends Reader {
         recordChars = 0;
     }
 
+    /** Whether all of the text has been read. */
+    boolean isAtEnd() {
+        return atEnd;
+    }
+
+    /** Whether this line is the last one, and has no line end. */
+    boolean endsWithin(int lastLine) {
+        return atEnd && line == lastLine;
+    }
+
+    boolean hadBackslashBeforeQuote() {
+        return hadBackslashBeforeQuote;
+    }
+
     @Override
     public int read(char[] into, int from, int length) throws IOException {
         if (atInvalid) {
-            throw new InvalidInputException(
-                    ("line %d has bytes that are not %s. Name the file's charset: Windows and Excel"
-                                    + " often use --charset=windows-1252.")
-                            .formatted(line, charset));
+            String problem = "line %d has bytes that are not %s.".formatted(line, charset);
+            throw options.has(ImportOption.CHARSET) || !charset.equals(StandardCharsets.UTF_8)
+                    ? new InvalidInputException(problem)
+                    : new ImportQuestion(
+                            problem,
+                            new ImportQuestion.Answer(
+                                    "read the charset that Windows and Excel often use",
+                                    options.with(ImportOption.CHARSET, "windows-1252")));
         }
         if (recordChars > MAX_RECORD_CHARS) {
             throw RecordSource.tooLarge();
@@ -89,9 +111,11 @@ final class FileText extends Reader {
         int count = decoded.read(into, from, begun ? length : 1);
         boolean mark = !begun && count == 1 && into[from] == BYTE_ORDER_MARK;
         begun = true;
+        atEnd = count < 0;
         for (int i = 0; i < count && !atInvalid; i++) {
             char next = into[from + i];
             line += next == '\r' || (next == '\n' && previous != '\r') ? 1 : 0;
+            hadBackslashBeforeQuote |= next == '"' && previous == '\\';
             previous = next;
             if (next == INVALID) {
                 atInvalid = true;

@@ -2,6 +2,7 @@ package dev.minidynamo.client.files;
 
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.JsonLineReader;
+import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeySource;
 import dev.minidynamo.client.bulk.KeyExport;
 
@@ -12,12 +13,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -36,21 +38,18 @@ public final class ImportFile {
     private final InputStream in;
     private final ImportOptions options;
     private final Charset charset;
-    private final boolean brokenOffExport;
-
-    /** One of these two is null. */
-    private final JsonRecords.@Nullable Shape json;
-
-    private final @Nullable TableLayout table;
-    private final boolean blanksSeparate;
-    private final RepeatedKeys repeated = new RepeatedKeys();
+    private final boolean export;
+    private final RecordLayout layout;
+    private final LineLedger ledger = new LineLedger();
 
     /**
-     * Reads the beginning of a file; throws an {@link InvalidInputException} if it is ambiguous.
+     * Reads the beginning of a file; throws an {@link InvalidInputException} if an option is not
+     * valid.
      */
     public ImportFile(InputStream file, ImportOptions options) throws IOException {
+        options.check();
         InputStream unpacked = unpacked(file);
-        byte[] head = readHead(unpacked);
+        byte[] head = readHead(unpacked, options);
         Charset marked = FileText.charsetOf(head);
         this.in = new SequenceInputStream(new ByteArrayInputStream(head), unpacked);
         this.options = options;
@@ -63,21 +62,30 @@ public final class ImportFile {
             throw new IOException("it has zero bytes, so it is not text");
         }
         String start = text.stripLeading();
-        if (start.startsWith("```") || start.startsWith("//")) {
+        boolean table = options.has(ImportOption.HEADER) && !start.isEmpty();
+        if (!table && (start.startsWith("```") || start.startsWith("//"))) {
             throw new IOException("it begins with a comment or with Markdown; remove those lines");
         }
-        this.brokenOffExport = start.startsWith(KeyExport.BROKEN_OFF.strip());
-        boolean isJson =
-                start.isEmpty()
-                        || start.startsWith("{")
-                        || start.matches("(?s)\\[\\s*([\\[\\]{\"\\d].*)?");
-        this.json = isJson ? JsonRecords.shapeOf(text, options) : null;
-        this.table = isJson ? null : TableLayout.of(text, options);
-        this.blanksSeparate = table != null && table.hasBlankAfterSeparator(text);
+        boolean json =
+                !table
+                        && (start.isEmpty()
+                                || start.startsWith("{")
+                                || start.matches("(?s)\\[\\s*([\\[\\]{\"\\d].*)?"));
+        this.layout =
+                json
+                        ? new JsonLayout(text, options)
+                        : new TableLayout(text, head.length < HEAD_BYTES, options);
+        this.export =
+                !options.choosesKeys()
+                        && (start.startsWith(KeyExport.BROKEN_OFF.strip())
+                                || (layout instanceof JsonLayout records && records.isExport()));
     }
 
-    /** Stops at an error, which a damaged archive throws again after the entries before it. */
-    private static byte[] readHead(InputStream in) {
+    /**
+     * Stops at an error, which a damaged archive throws again after the entries before it. Also
+     * stops after the first line of an export, because a pipe may take long to bring more.
+     */
+    private static byte[] readHead(InputStream in, ImportOptions options) {
         byte[] head = new byte[HEAD_BYTES];
         int length = 0;
         try {
@@ -85,11 +93,23 @@ public final class ImportFile {
                     read >= 0 && length < head.length;
                     read = in.read(head, length, head.length - length)) {
                 length += read;
+                if (!options.choosesKeys() && beginsWithLineOfExport(head, length)) {
+                    break;
+                }
             }
         } catch (IOException e) {
             // The reader of the entries gets it again.
         }
         return Arrays.copyOf(head, length);
+    }
+
+    private static boolean beginsWithLineOfExport(byte[] head, int length) {
+        try {
+            return JsonLineReader.ofExport(new ByteArrayInputStream(head, 0, length)).next()
+                    != null;
+        } catch (IOException | InvalidInputException notYet) {
+            return false;
+        }
     }
 
     private static InputStream unpacked(InputStream file) throws IOException {
@@ -111,84 +131,94 @@ public final class ImportFile {
         return Arrays.equals(first, start);
     }
 
-    /**
-     * Whether the file has its own keys. Otherwise, one of the {@link #fields} has to be chosen.
-     */
+    /** Whether the file has its own keys, and the options choose no others. */
     public boolean isExport() {
-        return brokenOffExport
-                || (json != null
-                        && json.array() == null
-                        && JsonLineReader.EXPORT_FIELDS.containsAll(json.firstNames()));
+        return export;
+    }
+
+    public boolean isTable() {
+        return !export && layout instanceof TableLayout;
+    }
+
+    /** Whether later lines cannot change how the first ones are read. */
+    public boolean isSequence() {
+        return export || (layout instanceof JsonLayout json && json.isSequence());
     }
 
     /** Returns the columns of a table, or the fields of the first record that can be a key. */
     public List<String> fields() {
-        if (table == null) {
-            return Objects.requireNonNull(json).fields();
-        }
-        List<String> names = table.names();
-        return IntStream.range(0, names.size())
-                .filter(i -> !table.header().get(i).isEmpty())
-                .mapToObj(names::get)
-                .toList();
-    }
-
-    /** Returns the field that is most likely to be the key, or null if there is none. */
-    public @Nullable String suggestedField() {
-        return fields().stream()
-                .filter(name -> name.matches("(?i)id|key|code|pk"))
-                .findFirst()
-                .orElse(fields().isEmpty() ? null : fields().getFirst());
+        return layout.fields();
     }
 
     /** Returns what the file is, such as "a table with semicolons, in UTF-8". */
     public String description() {
-        if (options.keyField() == null && isExport()) {
-            return "an export";
-        }
-        String array = json == null ? null : json.array();
-        String kind =
-                table == null
-                        ? "records in JSON"
-                                + (array == null ? "" : ", in the array \"" + array + "\"")
-                        : "a table with " + table.separatorName();
-        return kind + ", in " + charset;
+        return export ? "an export" : layout.description() + ", in " + charset;
     }
 
     /** Returns "column" or "field". */
     public String fieldNoun() {
-        return table == null ? "field" : "column";
+        return layout.noun();
     }
 
-    /** Lists the {@link #fields} for a message. */
-    public String fieldList() {
-        return RecordSource.names(fields());
+    /** Returns the options, completed by a key if that is all that they lack. */
+    public ImportOptions withSuggestedKey() {
+        List<ImportQuestion.Answer> answers =
+                export || !layout.lacksOnlyKey()
+                        ? List.of()
+                        : ImportQuestion.answersOf(layout.question());
+        return answers.isEmpty() ? options : answers.getLast().options();
     }
 
-    /** Returns the keys that the {@link #entries} have repeated so far. */
-    public RepeatedKeys repeated() {
-        return repeated;
+    /** Returns what has become of the lines that the {@link #entries} have passed so far. */
+    public LineLedger ledger() {
+        return ledger;
+    }
+
+    /** Throws an {@link ImportQuestion} about what the beginning leaves open, such as the key. */
+    public void requireSettled() {
+        ImportQuestion question = export ? null : layout.question();
+        if (question != null) {
+            throw question;
+        }
     }
 
     /**
-     * Returns the entries, which can be read once. Without a key field, the file is read as an
-     * export.
+     * Returns the entries, which can be read once.
+     *
+     * @param chosen selects them by their keys
+     * @param maxValueBytes a larger record is invalid; the lines of an export are not checked
      */
-    public KeySource entries() {
-        String key = options.keyField();
-        if (key == null) {
-            return JsonLineReader.ofExport(in);
+    public KeySource entries(Predicate<byte[]> chosen, int maxValueBytes) throws IOException {
+        requireSettled();
+        KeySource all;
+        try {
+            all =
+                    export
+                            ? JsonLineReader.ofExport(in)
+                            : new RecordSource(
+                                    layout.open(new FileText(in, charset, options), ledger),
+                                    options,
+                                    maxValueBytes,
+                                    fieldNoun(),
+                                    ledger);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
         }
-        if (table != null && RecordSource.find(key, table.names()) == null) {
-            throw new InvalidInputException(
-                    "the table has no column \"%s\"; its columns are %s."
-                            .formatted(key, fieldList()));
-        }
-        FileText text = new FileText(in, charset);
-        RecordReader records =
-                table == null
-                        ? new JsonRecords(text, Objects.requireNonNull(json), options)
-                        : new TableRecords(text, table, blanksSeparate);
-        return new RecordSource(records, key, options.prefix(), fieldNoun(), repeated);
+        return new KeySource() {
+            @Override
+            public @Nullable KeyLine next() throws IOException {
+                KeyLine next = all.next();
+                while (next != null && !chosen.test(next.key())) {
+                    ledger.add(LineLedger.Reason.NOT_CHOSEN, all.line(), 1);
+                    next = all.next();
+                }
+                return next;
+            }
+
+            @Override
+            public int line() {
+                return all.line();
+            }
+        };
     }
 }

@@ -13,143 +13,57 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * Reads records in JSON: objects one after the other, arrays of them, or an object around an array.
+ * Reads the records at a path of a file of JSON. The path leads through objects, and through each
+ * element of the arrays on its way.
  */
 final class JsonRecords implements RecordReader {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    static final JsonFactory JSON = new JsonFactory();
 
-    /**
-     * What the beginning of a file shows.
-     *
-     * @param array the field that has the records; null if no object is around them
-     * @param firstNames the names of all fields at the top of the first record
-     * @param fields the fields of the first record that can be a key
-     */
-    record Shape(@Nullable String array, Set<String> firstNames, List<String> fields) {}
+    /** The path with which a user says that the records are at the top. */
+    static final String TOP = ".";
 
-    /** The fields of an object, as far as the beginning of the file has them. */
-    private static final class Outline {
+    private static final String NO_OBJECT = "a record must be an object, such as {\"id\":1}.";
 
-        final Set<String> names = new LinkedHashSet<>();
-        final Set<String> scalars = new LinkedHashSet<>();
-
-        /** The first element of each array of objects. */
-        final Map<String, Outline> arrays = new LinkedHashMap<>();
-
-        boolean has(@Nullable String field) {
-            return field != null && RecordSource.find(field, scalars) != null;
-        }
-
-        Shape asShape(@Nullable String array) {
-            return new Shape(array, names, List.copyOf(scalars));
-        }
-
-        void read(JsonParser parser, String path) {
-            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-                JsonToken token = parser.nextToken();
-                if (path.isEmpty()) {
-                    names.add(name);
-                }
-                if (token == JsonToken.START_OBJECT) {
-                    read(parser, path + name + ".");
-                } else if (token == JsonToken.START_ARRAY) {
-                    readArray(parser, path.isEmpty() ? name : null);
-                } else {
-                    scalars.add(path + name);
-                }
-            }
-        }
-
-        private void readArray(JsonParser parser, @Nullable String name) {
-            JsonToken token = parser.nextToken();
-            if (token == JsonToken.START_OBJECT && name != null) {
-                arrays.computeIfAbsent(name, _ -> new Outline()).read(parser, "");
-                token = parser.nextToken();
-            }
-            for (; token != JsonToken.END_ARRAY; token = parser.nextToken()) {
-                parser.skipChildren();
-            }
-        }
-    }
-
-    /** Finds out where the records are; throws an {@link InvalidInputException} if that is open. */
-    static Shape shapeOf(String head, ImportOptions options) {
-        Outline first = new Outline();
-        boolean alone = true;
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), head)) {
-            JsonToken token = parser.nextToken();
-            alone = token == JsonToken.START_OBJECT;
-            if (alone || parser.nextToken() == JsonToken.START_OBJECT) {
-                first.read(parser, "");
-                alone &= parser.nextToken() == null;
-            }
-        } catch (JacksonException e) {
-            // The beginning ends within the object, or the reader will report the error.
-        }
-        String array =
-                options.array() == null
-                        ? arrayOf(first, alone, options.keyField())
-                        : options.array();
-        return array == null
-                ? first.asShape(null)
-                : first.arrays.getOrDefault(array, new Outline()).asShape(array);
-    }
-
-    /**
-     * Returns the field of the first object that has the records, or null if it is a record itself.
-     */
-    private static @Nullable String arrayOf(Outline first, boolean alone, @Nullable String key) {
-        List<String> withKey =
-                first.arrays.entrySet().stream()
-                        .filter(array -> array.getValue().has(key))
-                        .map(Map.Entry::getKey)
-                        .toList();
-        boolean isRecord =
-                first.has(key) ? !alone || withKey.isEmpty() : !alone && withKey.isEmpty();
-        boolean isExport = key == null && JsonLineReader.EXPORT_FIELDS.containsAll(first.names);
-        if (isRecord || isExport || first.arrays.isEmpty()) {
-            return null;
-        }
-        List<String> candidates = withKey.isEmpty() ? List.copyOf(first.arrays.keySet()) : withKey;
-        if (candidates.size() > 1 || first.has(key)) {
-            throw ambiguous(candidates);
-        }
-        return candidates.getFirst();
-    }
-
-    private static InvalidInputException ambiguous(List<String> arrays) {
-        return new InvalidInputException(
-                "it is not clear whether the records are in %s; name their field, as in --array=%s."
-                        .formatted(
-                                arrays.size() == 1
-                                        ? RecordSource.names(arrays)
-                                                + " or the object around it is one"
-                                        : "one of the arrays " + RecordSource.names(arrays),
-                                arrays.getFirst()));
-    }
+    /** An object or an array that the parser is in. */
+    private record Level(String path, boolean isArray) {}
 
     private final FileText text;
     private final JsonParser parser;
+    private final String path;
     private final ImportOptions options;
-    private final @Nullable String array;
-    private boolean inWrapper;
-    private boolean inArray;
-    private boolean foundArray;
+    private final boolean byName;
+
+    /** Whether the user has not chosen the path, so that no other place may have the key. */
+    private final boolean guessed;
+
+    private final LineLedger ledger;
+    private final Deque<Level> levels = new ArrayDeque<>();
+
+    /** Whether the value at the top that is being read has had the path. */
+    private boolean found;
+
     private int line = 1;
 
-    JsonRecords(FileText text, Shape shape, ImportOptions options) {
+    JsonRecords(FileText text, String path, ImportOptions options, LineLedger ledger) {
         this.text = text;
         this.parser = JSON.createParser(ObjectReadContext.empty(), text);
+        this.path = path.equals(TOP) ? "" : path;
         this.options = options;
-        this.array = shape.array;
+        this.byName = options.has(ImportOption.KEY_NAMES);
+        this.guessed = options.has(ImportOption.KEY) && !options.has(ImportOption.ARRAY);
+        this.ledger = ledger;
+    }
+
+    static String below(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
     }
 
     @Override
@@ -160,77 +74,95 @@ final class JsonRecords implements RecordReader {
     @Override
     public @Nullable Item next() {
         try {
-            text.beginRecord();
-            return advance() ? read() : null;
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                text.beginRecord();
+                line = parser.currentTokenLocation().getLineNr();
+                Item item =
+                        switch (token) {
+                            case PROPERTY_NAME -> null;
+                            case END_ARRAY, END_OBJECT -> leave();
+                            default -> enter(token);
+                        };
+                if (item != null) {
+                    return item;
+                }
+            }
+            return null;
         } catch (JacksonIOException e) {
             throw e;
         } catch (JacksonException e) {
             line = e.getLocation() == null ? line : e.getLocation().getLineNr();
-            throw new InvalidInputException("invalid JSON: " + JsonLineReader.reasonOf(e) + ".");
+            throw new InvalidInputException(JsonLineReader.sentenceOf(e));
         }
     }
 
-    private Item read() {
+    private @Nullable Item leave() {
+        levels.pop();
+        if (!levels.isEmpty() || found || path.isEmpty()) {
+            return null;
+        }
+        return Item.withFlaw(
+                "the object has no %s \"%s\".".formatted(byName ? "object" : "array", path));
+    }
+
+    /** Takes the value that begins at this token; returns it if it stands where a record does. */
+    private @Nullable Item enter(JsonToken token) {
+        Level parent = levels.peek();
+        if (parent == null) {
+            found = false;
+            boolean isRecord =
+                    token.isScalarValue()
+                            || (path.isEmpty() && !byName && token == JsonToken.START_OBJECT);
+            return isRecord ? record() : descend("", token);
+        }
+        if (!parent.isArray) {
+            return byName && parent.path.equals(path)
+                    ? member()
+                    : descend(below(parent.path, parser.currentName()), token);
+        }
+        if (parent.path.equals(path) && !(byName && token == JsonToken.START_OBJECT)) {
+            return record();
+        }
+        boolean onTheWay = parent.path.isEmpty() || (path + ".").startsWith(parent.path + ".");
+        if (onTheWay || token != JsonToken.START_OBJECT) {
+            return descend(parent.path, token);
+        }
+        if (!guessed) {
+            parser.skipChildren();
+        } else if (RecordSource.hasKey(record().fields().keySet(), options)) {
+            throw JsonLayout.whichOf(List.of(path, parent.path), options);
+        }
+        ledger.add(LineLedger.Reason.OTHER_ARRAY, line, 1);
+        return null;
+    }
+
+    /** Goes into a value that is no record. */
+    private @Nullable Item descend(String at, JsonToken token) {
+        found |=
+                at.equals(path)
+                        && token == (byName ? JsonToken.START_OBJECT : JsonToken.START_ARRAY);
+        if (token.isStructStart()) {
+            levels.push(new Level(at, token == JsonToken.START_ARRAY));
+        } else if (guessed && levels.size() == 1 && RecordSource.hasKey(List.of(at), options)) {
+            throw JsonLayout.whichOf(List.of(path, ""), options);
+        }
+        return null;
+    }
+
+    private Item record() {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
-            throw new InvalidInputException("a record must be an object, such as {\"id\":1}.");
+            parser.skipChildren();
+            return Item.withFlaw(NO_OBJECT);
         }
         Map<String, String> fields = new LinkedHashMap<>();
-        return new Item(JsonCopy.of(parser, fields::put), fields);
+        return new Item(JsonCopy.of(parser, fields::put), fields, null, false, null);
     }
 
-    /** Moves to the first token of the next record; returns false at the end of the file. */
-    private boolean advance() {
-        for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-            line = parser.currentTokenLocation().getLineNr();
-            if (inArray && token == JsonToken.END_ARRAY) {
-                inArray = false;
-            } else if (inArray) {
-                return true;
-            } else if (inWrapper) {
-                passFieldOfWrapper(token);
-            } else if (token == JsonToken.START_ARRAY) {
-                inArray = true;
-            } else if (token == JsonToken.START_OBJECT && array != null) {
-                inWrapper = true;
-                foundArray = false;
-            } else {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void passFieldOfWrapper(JsonToken token) {
-        if (token == JsonToken.END_OBJECT) {
-            inWrapper = false;
-            if (!foundArray) {
-                throw new InvalidInputException("the object has no array \"" + array + "\".");
-            }
-            return;
-        }
+    private Item member() {
         String name = parser.currentName();
-        if (parser.nextToken() == JsonToken.START_ARRAY && name.equals(array)) {
-            inArray = true;
-            foundArray = true;
-        } else if (parser.currentToken() == JsonToken.START_ARRAY) {
-            skipOtherArray(name);
-        } else {
-            parser.skipChildren();
-        }
-    }
-
-    /** Success means that no records were left out, unless the user has chosen the array. */
-    private void skipOtherArray(String name) {
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            text.beginRecord();
-            if (parser.currentToken() == JsonToken.START_OBJECT && options.array() == null) {
-                if (RecordSource.find(String.valueOf(options.keyField()), read().fields().keySet())
-                        != null) {
-                    throw ambiguous(List.of(String.valueOf(array), name));
-                }
-            } else {
-                parser.skipChildren();
-            }
-        }
+        byte[] json = JsonCopy.of(parser, (_, _) -> {});
+        return name.isEmpty()
+                ? Item.withFlaw("a record has an empty name.")
+                : new Item(json, Map.of(), name, false, null);
     }
 }

@@ -13,8 +13,10 @@ import tools.jackson.core.exc.JacksonIOException;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Makes a key of each record of a file. The value is the whole record, as JSON. */
@@ -23,25 +25,24 @@ final class RecordSource implements KeySource {
     private static final int MAX_NAMES_SHOWN = 30;
 
     private final RecordReader records;
-    private final String keyField;
-    private final String prefix;
+    private final ImportOptions options;
+    private final int maxValueBytes;
+    private final LineLedger ledger;
 
     /** What the file calls a field. */
     private final String noun;
 
-    private final RepeatedKeys repeated;
-
     RecordSource(
             RecordReader records,
-            String keyField,
-            String prefix,
+            ImportOptions options,
+            int maxValueBytes,
             String noun,
-            RepeatedKeys repeated) {
+            LineLedger ledger) {
         this.records = records;
-        this.keyField = keyField;
-        this.prefix = prefix;
+        this.options = options;
+        this.maxValueBytes = maxValueBytes;
         this.noun = noun;
-        this.repeated = repeated;
+        this.ledger = ledger;
     }
 
     @Override
@@ -51,25 +52,60 @@ final class RecordSource implements KeySource {
 
     @Override
     public @Nullable KeyLine next() throws IOException {
-        RecordReader.Item record;
+        for (RecordReader.Item record = read(); record != null; record = read()) {
+            try {
+                KeyLine entry = toEntry(record);
+                ledger.add(LineLedger.Reason.FILLED_UP, line(), record.filledUp() ? 1 : 0);
+                return entry;
+            } catch (ImportQuestion question) {
+                throw question;
+            } catch (InvalidInputException invalid) {
+                if (!options.has(ImportOption.SKIP_INVALID)) {
+                    throw new ImportQuestion(
+                            invalid.sentence(),
+                            new ImportQuestion.Answer(
+                                    "skip such records",
+                                    options.with(ImportOption.SKIP_INVALID, ImportOptions.ON)));
+                }
+                ledger.add(LineLedger.Reason.INVALID, line(), 1);
+            }
+        }
+        return null;
+    }
+
+    private RecordReader.@Nullable Item read() throws IOException {
         try {
-            record = records.next();
+            return records.next();
         } catch (JacksonIOException e) {
             throw e.getCause();
         }
-        if (record == null) {
-            return null;
-        }
-        if (record.json().length > KeyLimits.MAX_VALUE_BYTES) {
-            throw tooLarge();
-        }
-        byte[] key = JsonLineReader.checkedKey(JsonLineReader.utf8(prefix + keyOf(record)));
-        repeated.add(key);
-        return KeyLine.put(key, record.json(), "application/json");
     }
 
-    private String keyOf(RecordReader.Item record) {
-        String name = find(keyField, record.fields().keySet());
+    private KeyLine toEntry(RecordReader.Item record) {
+        if (record.flaw() != null) {
+            throw new InvalidInputException(record.flaw());
+        }
+        if (record.json().length > maxValueBytes) {
+            throw new InvalidInputException(
+                    "the record is larger than the largest value, which has "
+                            + maxValueBytes
+                            + " bytes.");
+        }
+        StringJoiner key = new StringJoiner("/", options.text(ImportOption.PREFIX), "");
+        if (record.name() != null) {
+            key.add(record.name());
+        }
+        for (String field : options.keyFields()) {
+            key.add(textOf(record, field));
+        }
+        return KeyLine.put(
+                JsonLineReader.checkedKey(JsonLineReader.utf8(key.toString())),
+                record.json(),
+                "application/json");
+    }
+
+    private String textOf(RecordReader.Item record, String field) {
+        String name = find(field, record.fields().keySet());
         String text = name == null ? "" : String.valueOf(record.fields().get(name)).strip();
         if (text.isEmpty()) {
             String excerpt =
@@ -83,7 +119,7 @@ final class RecordSource implements KeySource {
                             .formatted(
                                     ValueTextDecoder.truncate(excerpt, 80),
                                     noun,
-                                    keyField,
+                                    field,
                                     name == null
                                             ? "; it has " + names(record.fields().keySet())
                                             : ""));
@@ -91,16 +127,35 @@ final class RecordSource implements KeySource {
         return text;
     }
 
+    /** Whether the names include each field of the key, in any letter case. */
+    static boolean hasKey(Collection<String> names, ImportOptions options) {
+        return options.has(ImportOption.KEY)
+                && options.keyFields().stream()
+                        .allMatch(field ->
+                                names.contains(field)
+                                        || names.stream()
+                                                .anyMatch(field.strip()::equalsIgnoreCase));
+    }
+
     /** Returns the name that a user means: the same one, or one in another letter case. */
-    static @Nullable String find(String wanted, Collection<String> names) {
+    private @Nullable String find(String wanted, Collection<String> names) {
         if (names.contains(wanted)) {
             return wanted;
         }
         List<String> alike = names.stream().filter(wanted.strip()::equalsIgnoreCase).toList();
         if (alike.size() > 1) {
-            throw new InvalidInputException(
-                    "\"%s\" can mean %s; write --key exactly as one of them."
-                            .formatted(wanted, names(alike)));
+            List<ImportQuestion.Answer> answers = new ArrayList<>();
+            for (String name : alike.subList(0, 2)) {
+                List<String> fields =
+                        options.keyFields().stream()
+                                .map(field -> field.equals(wanted) ? name : field)
+                                .toList();
+                answers.addFirst(
+                        new ImportQuestion.Answer(
+                                "take \"" + name + "\"", options.with(ImportOption.KEY, fields)));
+            }
+            throw new ImportQuestion(
+                    "\"%s\" can mean %s.".formatted(wanted, names(alike)), answers);
         }
         return alike.isEmpty() ? null : alike.getFirst();
     }

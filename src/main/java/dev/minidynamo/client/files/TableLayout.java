@@ -1,170 +1,404 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.client.files.ImportQuestion.Answer;
+import dev.minidynamo.client.files.TableRows.Row;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The separator and the header of a table, as its first rows show them.
+ * The separator and the header of a table.
  *
- * @param titleRows the number of rows above the header that are not empty
- * @param header the cells of the header, without blanks around them
+ * <p>The shape of the first rows says which of them can be the header: the first row of the table,
+ * or one beside it. The columns of the key only choose among these. If they are somewhere else, or
+ * the choice is doubtful, the user is asked.
  */
-record TableLayout(char separator, int titleRows, List<String> header) {
+final class TableLayout implements RecordLayout {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
-
-    /** Enough rows to get past a long title. */
-    private static final int MAX_ROWS = 100;
 
     /** Excel obeys this first line. */
     private static final Pattern DECLARED =
             Pattern.compile("\"?sep=(.)\"?[\r\n]", Pattern.CASE_INSENSITIVE);
 
-    /** The first rows, as one separator splits them. */
-    private record Split(char separator, List<List<String>> rows) {
+    /**
+     * One way to read the table.
+     *
+     * @param header null if the table has none
+     */
+    private record Reading(TableSample sample, @Nullable Row header) {
 
-        static Split of(String head, char separator) {
-            TableRows reader = new TableRows(new StringReader(head), separator, true);
-            List<List<String>> rows = new ArrayList<>();
-            try {
-                for (List<String> row = reader.next();
-                        row != null && rows.size() < MAX_ROWS;
-                        row = reader.next()) {
-                    rows.add(row.stream().map(String::strip).toList());
-                }
-            } catch (InvalidInputException e) {
-                // The quotes belong to another separator, or the beginning ends within a cell.
-            }
-            return new Split(separator, rows);
+        int line() {
+            return header == null ? ImportOptions.NO_HEADER : header.line();
         }
 
-        /**
-         * Returns the number of rows that have the most usual number of cells, if that exceeds 1.
-         */
-        long regularRows() {
-            return rows.stream()
-                    .filter(row -> row.size() > 1)
-                    .collect(Collectors.groupingBy(List::size, Collectors.counting()))
-                    .values()
-                    .stream()
-                    .max(Long::compare)
-                    .orElse(0L);
+        List<String> cells() {
+            return header == null ? List.of() : header.stripped();
         }
 
-        long widest() {
-            return rows.stream().mapToLong(TableRows::filled).max().orElse(0);
-        }
-
-        /** Returns the table whose header is the first row that fits, or null. */
-        @Nullable TableLayout withHeader(Predicate<List<String>> fits) {
-            for (int i = 0; i < rows.size(); i++) {
-                if (fits.test(rows.get(i))) {
-                    return new TableLayout(separator, i, rows.get(i));
+        /** Returns the name of each column. A missing or repeated name gets the column's number. */
+        List<String> names() {
+            Set<String> names = new LinkedHashSet<>();
+            for (String cell :
+                    header == null ? Collections.nCopies(sample.columns(), "") : cells()) {
+                String name = cell.isEmpty() ? "column " + (names.size() + 1) : cell;
+                while (!names.add(name)) {
+                    name += " " + (names.size() + 1);
                 }
             }
-            return null;
+            return List.copyOf(names);
         }
 
-        /** A title fills fewer cells than the header, in which one name may be missing. */
-        @Nullable TableLayout withFullestHeader() {
-            long widest = widest();
-            return withHeader(
-                    row -> TableRows.filled(row) >= Math.max(widest - 1, Math.min(2, widest)));
+        /** Returns the names that are offered for the key. */
+        List<String> fields() {
+            List<String> names = names();
+            List<String> cells = cells();
+            return IntStream.range(0, names.size())
+                    .filter(i -> header == null || !cells.get(i).isEmpty())
+                    .mapToObj(names::get)
+                    .toList();
+        }
+
+        List<Answer> suggestion(ImportOptions options, String how) {
+            List<String> names = names();
+            List<String> cells = cells();
+            List<Map<String, String>> records = new ArrayList<>();
+            for (Row row : sample.from(line() + 1).rows()) {
+                if (!TableRecords.isStray(row, names.size()) && !row.stripped().equals(cells)) {
+                    Map<String, String> record = new HashMap<>();
+                    IntStream.range(0, Math.min(names.size(), row.cells().size()))
+                            .forEach(i -> record.put(names.get(i), row.cells().get(i)));
+                    records.add(record);
+                }
+            }
+            return KeySuggestion.answers(fields(), records, options, how);
         }
     }
 
-    /** Finds the layout; throws an {@link InvalidInputException} if it is ambiguous. */
-    static TableLayout of(String head, ImportOptions options) {
+    private final String head;
+    private final ImportOptions options;
+    private final List<TableSample> samples;
+
+    /** The readings whose header has the columns of the key, one for each separator at most. */
+    private final List<Reading> withKey;
+
+    private final Reading reading;
+
+    /**
+     * @param complete whether {@code head} is the whole file
+     */
+    TableLayout(String head, boolean complete, ImportOptions options) {
         Matcher declared = DECLARED.matcher(head);
         Character given = options.separator();
         if (given == null && declared.lookingAt()) {
             given = declared.group(1).charAt(0);
         }
-        List<Split> splits =
+        this.head = head;
+        this.options = options;
+        this.samples =
                 (given == null ? SEPARATORS : List.of(given))
-                        .stream().map(one -> Split.of(head, one)).toList();
-        String key = options.keyField();
-        TableLayout layout = key == null ? null : withColumn(key, splits);
-        if (layout == null) {
-            layout =
-                    Collections.max(
-                                    splits,
-                                    Comparator.comparingLong(Split::regularRows)
-                                            .thenComparingLong(Split::widest))
-                            .withFullestHeader();
-        }
-        return layout == null ? new TableLayout(',', 0, List.of()) : layout;
+                        .stream().map(one -> TableSample.of(head, complete, one, options)).toList();
+        this.withKey = readingsWithKey();
+        this.reading = withKey.isEmpty() ? byShape() : withKey.getFirst();
     }
 
-    /** Returns the layout in whose header the key's column is, or null if there is none. */
-    private static @Nullable TableLayout withColumn(String key, List<Split> splits) {
-        Predicate<List<String>> hasKey =
-                row -> row.stream().anyMatch(key.strip()::equalsIgnoreCase);
-        List<TableLayout> found =
-                splits.stream()
-                        .map(split ->
-                                split.withHeader(hasKey.and(row -> TableRows.filled(row) > 1)))
-                        .filter(Objects::nonNull)
+    private boolean isHeaderless() {
+        return Objects.equals(options.headerLine(), ImportOptions.NO_HEADER);
+    }
+
+    // ---- the shape
+
+    private Reading byShape() {
+        Optional<TableSample> regular =
+                samples.stream()
+                        .filter(sample ->
+                                isHeaderless() ? sample.splitsMostRows() : hasColumns(sample))
+                        .max(
+                                Comparator.comparingLong(TableSample::regularRows)
+                                        .thenComparingInt(TableSample::widest));
+        TableSample sample = regular.orElseGet(this::asOneColumn);
+        List<Row> headers = isHeaderless() ? List.of() : possibleHeaders(sample, regular.isEmpty());
+        return new Reading(sample, headers.isEmpty() ? null : headers.getFirst());
+    }
+
+    /** A list in which one name has a comma is still one column. */
+    private static boolean hasColumns(TableSample sample) {
+        int start = sample.start();
+        TableSample table = start < 0 ? sample : sample.from(sample.rows().get(start).line());
+        return start >= 0
+                && table.splitsMostRows()
+                && (start == 0
+                        || table.rows().stream().filter(row -> row.cells().size() > 1).count() > 1);
+    }
+
+    /** The right separator for a table of one column splits none of its rows. */
+    private TableSample asOneColumn() {
+        return Collections.min(
+                samples,
+                Comparator.<TableSample>comparingInt(sample -> -sample.rows().size())
+                        .thenComparingInt(TableSample::widest));
+    }
+
+    /** Returns the rows that can be the header, the likeliest first. */
+    private List<Row> possibleHeaders(TableSample sample, boolean oneColumn) {
+        List<Row> rows = sample.rows();
+        if (options.has(ImportOption.HEADER)) {
+            return rows.stream().limit(1).toList();
+        }
+        int start =
+                oneColumn
+                        ? (int) rows.stream().takeWhile(row -> row.isRemark(1)).count()
+                        : sample.start();
+        if (start < 0 || start == rows.size()) {
+            return rows.stream().limit(1).toList();
+        }
+        List<Row> possible = new ArrayList<>(List.of(rows.get(start)));
+        rows.stream()
+                .skip(start + 1L)
+                .filter(row -> oneColumn || row.filled() > 1)
+                .findFirst()
+                .ifPresent(possible::add);
+        // A header can lack its last name, or be written as a remark.
+        if (start > 0 && rows.get(start - 1).length() >= rows.get(start).length() - 1) {
+            possible.add(rows.get(start - 1));
+        }
+        return possible;
+    }
+
+    // ---- the key
+
+    private List<Reading> readingsWithKey() {
+        if (isHeaderless()) {
+            return List.of();
+        }
+        List<Reading> found = samples.stream().flatMap(sample -> withKey(sample, false)).toList();
+        return found.isEmpty() ? withKey(asOneColumn(), true).toList() : found;
+    }
+
+    private Stream<Reading> withKey(TableSample sample, boolean oneColumn) {
+        return possibleHeaders(sample, oneColumn).stream()
+                .filter(row -> oneColumn == (row.filled() == 1))
+                .map(row -> new Reading(sample, row))
+                .filter(one -> RecordSource.hasKey(one.names(), options))
+                .limit(1);
+    }
+
+    // ---- questions
+
+    @Override
+    public @Nullable ImportQuestion question() {
+        if (reading.sample.rows().isEmpty()) {
+            return options.has(ImportOption.HEADER) && !isHeaderless()
+                    ? new ImportQuestion(
+                            "no row begins at line "
+                                    + options.headerLine()
+                                    + ", or it is too far from the beginning of the file.")
+                    : new ImportQuestion(
+                            "the table has no row, or the quotes of its first row are not closed.",
+                            TableRecords.otherQuotes(options, head.contains("\\\""), true));
+        }
+        if (options.has(ImportOption.HEADER)
+                && !Objects.equals(options.headerLine(), reading.line())) {
+            return new ImportQuestion(
+                    "line " + options.headerLine() + " is empty, or its quotes are not closed.",
+                    headerAt(reading.line()));
+        }
+        TableSample rival = rivalSeparator();
+        if (rival != null) {
+            return new ImportQuestion(
+                    "it is not clear whether %s or %s separate the cells."
+                            .formatted(reading.sample.separatorName(), rival.separatorName()),
+                    separatedBy(rival),
+                    separatedBy(reading.sample));
+        }
+        if (isHeaderless()
+                ? options.has(ImportOption.KEY)
+                        && options.keyFields().stream().allMatch(this::isColumn)
+                : !withKey.isEmpty()) {
+            return aboutRowAbove();
+        }
+        return aboutKey(
+                reading,
+                reading.sample.rows().stream()
+                        .filter(row ->
+                                !isHeaderless() && RecordSource.hasKey(row.stripped(), options))
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    private boolean isColumn(String field) {
+        int most =
+                reading.sample.rows().stream().mapToInt(row -> row.cells().size()).max().orElse(0);
+        return IntStream.rangeClosed(1, most)
+                .anyMatch(number -> field.strip().equalsIgnoreCase("column " + number));
+    }
+
+    /** Returns another sample that splits the rows at least as well as the chosen one, or null. */
+    private @Nullable TableSample rivalSeparator() {
+        if (withKey.size() > 1) {
+            return withKey.get(1).sample;
+        }
+        TableSample own = reading.sample.from(reading.line() + 1);
+        for (TableSample sample : samples) {
+            TableSample other = sample.from(reading.line() + 1);
+            boolean splitsAll =
+                    other.regularRows() > 1 && other.regularRows() == other.rows().size();
+            if (sample.separator() != own.separator()
+                    && splitsAll
+                    && (isHeaderless() || !own.splitsMostRows())) {
+                return sample;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Asks if the row above the one with the key's columns may be the real header. Example: the
+     * first row below "code,country" is "ID,Indonesia", and the key is "id".
+     */
+    private @Nullable ImportQuestion aboutRowAbove() {
+        Row header = reading.header;
+        if (header == null) {
+            return null;
+        }
+        Row above = possibleHeaders(reading.sample, header.filled() == 1).getFirst();
+        boolean rival =
+                above.line() + above.lines() == header.line() && above.filled() >= header.filled();
+        boolean doubtful =
+                !reading.names().containsAll(options.keyFields())
+                        || reading.sample.looksLikeData(header);
+        return rival && doubtful ? aboutKey(new Reading(reading.sample, above), header) : null;
+    }
+
+    /**
+     * @param withCell a row that has the key's names as cells, but is not the header by its place
+     */
+    private ImportQuestion aboutKey(Reading usual, @Nullable Row withCell) {
+        List<String> missing =
+                options.keyFields().stream()
+                        .filter(field ->
+                                !RecordSource.hasKey(
+                                        usual.names(), options.with(ImportOption.KEY, field)))
                         .toList();
-        if (found.size() > 1) {
-            throw new InvalidInputException(
-                    "the header has the column \"%s\" both with %s and with %s between the cells; choose one with --separator."
-                            .formatted(
-                                    key,
-                                    found.get(0).separatorName(),
-                                    found.get(1).separatorName()));
+        StringBuilder text =
+                new StringBuilder(
+                        missing.isEmpty()
+                                ? "it has the columns "
+                                : "the table has no column "
+                                        + RecordSource.names(missing)
+                                        + "; its columns are ");
+        text.append(RecordSource.names(usual.fields()))
+                .append(usual.header == null ? "." : ", in line " + usual.line() + ".");
+        List<Answer> answers = new ArrayList<>(usual.suggestion(options, "store each record"));
+        if (usual.header != null && !options.has(ImportOption.HEADER) && withCell == null) {
+            boolean data = usual.sample.looksLikeData(usual.header);
+            text.append(data ? " That line looks like a row, and not like a header." : "");
+            answers.addAll(
+                    data ? answers.size() : 0,
+                    new Reading(usual.sample, null)
+                            .suggestion(
+                                    options.with(ImportOption.HEADER, "none"),
+                                    "read it without a header, and store each row"));
         }
-        if (found
-                .isEmpty()) { // A table of one column; the right separator splits none of its rows.
-            return Collections.min(splits, Comparator.comparingLong(Split::widest))
-                    .withHeader(hasKey);
+        if (withCell != null) {
+            text.append(
+                    " Line "
+                            + withCell.line()
+                            + " has such a cell, but is not where the table begins.");
+            answers.addFirst(headerAt(withCell.line()));
         }
-        return found.getFirst();
+        return new ImportQuestion(text.toString(), answers);
+    }
+
+    private Answer headerAt(int line) {
+        return new Answer(
+                "read line " + line + " as the header",
+                options.with(ImportOption.HEADER, String.valueOf(line)));
+    }
+
+    private Answer separatedBy(TableSample sample) {
+        String word = sample.separator() == '\t' ? "tab" : String.valueOf(sample.separator());
+        return new Answer(
+                "separate them by " + sample.separatorName(),
+                options.with(ImportOption.SEPARATOR, word));
+    }
+
+    @Override
+    public boolean lacksOnlyKey() {
+        boolean headerIsClear =
+                options.has(ImportOption.HEADER)
+                        ? Objects.equals(options.headerLine(), reading.line())
+                        : reading.header != null && !reading.sample.looksLikeData(reading.header);
+        return !options.choosesKeys()
+                && headerIsClear
+                && !reading.sample.rows().isEmpty()
+                && rivalSeparator() == null;
+    }
+
+    // ---- reading
+
+    @Override
+    public String description() {
+        return "a table with "
+                + reading.sample.separatorName()
+                + (isHeaderless() ? " and no header" : "");
+    }
+
+    @Override
+    public String noun() {
+        return "column";
+    }
+
+    @Override
+    public List<String> fields() {
+        return reading.fields();
+    }
+
+    @Override
+    public RecordReader open(FileText text, LineLedger ledger) {
+        boolean titled =
+                reading.sample.rows().getFirst().line() < reading.line()
+                        || options.has(ImportOption.HEADER);
+        ledger.add(
+                titled ? LineLedger.Reason.ABOVE_HEADER : LineLedger.Reason.EMPTY,
+                1,
+                reading.line() - 1);
+        TableRows rows =
+                new TableRows(
+                        text,
+                        Math.max(1, reading.line()),
+                        reading.sample.separator(),
+                        options.quotes(),
+                        hasBlankAfterSeparator());
+        return new TableRecords(
+                text, rows, reading.sample, reading.cells(), reading.names(), options, ledger);
     }
 
     /** Whether the header is written as in {@code a, b}, so that the blank separates too. */
-    boolean hasBlankAfterSeparator(String head) {
+    private boolean hasBlankAfterSeparator() {
         String names =
-                header.stream()
+                reading.cells().stream()
                         .map(Pattern::quote)
                         .collect(
                                 Collectors.joining(
-                                        "\"? *" + Pattern.quote(separator + " ") + " *\"?"));
-        return header.size() > 1 && Pattern.compile(names).matcher(head).find();
-    }
-
-    /** Returns the name of each column. A missing or repeated name gets the column's number. */
-    List<String> names() {
-        Set<String> names = new LinkedHashSet<>();
-        for (String cell : header) {
-            String name = cell.isEmpty() ? "column " + (names.size() + 1) : cell;
-            while (!names.add(name)) {
-                name += " " + (names.size() + 1);
-            }
-        }
-        return List.copyOf(names);
-    }
-
-    String separatorName() {
-        return switch (separator) {
-            case ',' -> "commas";
-            case ';' -> "semicolons";
-            case '\t' -> "tabs";
-            default -> "\"" + separator + "\"";
-        };
+                                        "\"? *"
+                                                + Pattern.quote(reading.sample.separator() + " ")
+                                                + " *\"?"));
+        return reading.cells().size() > 1 && Pattern.compile(names).matcher(head).find();
     }
 }

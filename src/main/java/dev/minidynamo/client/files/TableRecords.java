@@ -1,35 +1,62 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.JsonCopy;
+import dev.minidynamo.api.ValueTextDecoder;
+import dev.minidynamo.client.files.ImportQuestion.Answer;
+import dev.minidynamo.client.files.LineLedger.Reason;
+import dev.minidynamo.client.files.TableRows.Row;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JsonGenerator;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 
 /**
  * Reads the rows of a table as objects, whose fields are named by the header. All cells are texts.
  */
 final class TableRecords implements RecordReader {
 
+    /** A cell that is alone in its line is a key if it is one word, and otherwise a remark. */
+    private static final Pattern WORD = Pattern.compile("\\s*[\\p{L}\\p{N}]\\S*\\s*");
+
+    /** The last line that the clients of databases print. */
+    private static final Pattern ROW_COUNT = Pattern.compile("\\(\\d+ rows?( affected)?\\)");
+
     private final FileText text;
     private final TableRows rows;
-    private final TableLayout layout;
-    private final List<String> names;
-    private int rowsToSkip;
+    private final TableSample sample;
 
-    TableRecords(FileText text, TableLayout layout, boolean trimmed) {
+    /** The cells of the header; none if the table has no header. */
+    private final List<String> header;
+
+    private final List<String> names;
+    private final ImportOptions options;
+    private final LineLedger ledger;
+
+    /**
+     * @param rows begins with the header, if there is one
+     */
+    TableRecords(
+            FileText text,
+            TableRows rows,
+            TableSample sample,
+            List<String> header,
+            List<String> names,
+            ImportOptions options,
+            LineLedger ledger) {
         this.text = text;
-        this.rows = new TableRows(text, layout.separator(), trimmed);
-        this.layout = layout;
-        this.names = layout.names();
-        this.rowsToSkip = layout.titleRows() + 1;
+        this.rows = rows;
+        this.sample = sample;
+        this.header = header;
+        this.names = names;
+        this.options = options;
+        this.ledger = ledger;
     }
 
     @Override
@@ -39,54 +66,139 @@ final class TableRecords implements RecordReader {
 
     @Override
     public @Nullable Item next() {
-        while (true) {
+        for (Row row = read(); row != null; row = read()) {
+            if (row.length() == 0) {
+                ledger.add(Reason.EMPTY, row.line(), row.lines());
+            } else if (!header.isEmpty() && !ledger.has(Reason.HEADER)) {
+                requireMeantQuotes(row);
+                ledger.add(Reason.HEADER, row.line(), 1);
+                ledger.add(Reason.CONTINUED, row.line() + 1, row.lines() - 1);
+            } else if (isRepeatedHeader(row)) {
+                ledger.add(Reason.REPEATED_HEADER, row.line(), row.lines());
+            } else {
+                requireMeantQuotes(row);
+                ledger.add(Reason.CONTINUED, row.line() + 1, row.lines() - 1);
+                String flaw = flawOf(row);
+                return flaw == null ? record(row) : Item.withFlaw(flaw);
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Row read() {
+        try {
             text.beginRecord();
-            List<String> row = rows.next();
-            if (row == null) {
-                return null;
-            }
-            if (rowsToSkip > 0) {
-                rowsToSkip--;
-            } else if (!isRepeatedHeader(row)) {
-                return record(row);
-            }
+            return rows.next();
+        } catch (TableRows.BadQuotesException e) {
+            throw new ImportQuestion(
+                    "the row has a quote that is not closed, or text after a closing quote.",
+                    otherQuotes(
+                            options,
+                            text.hadBackslashBeforeQuote(),
+                            sample.separator() == '\t' || !text.isAtEnd()));
+        }
+    }
+
+    /**
+     * Returns the other ways to read quotes that are worth a try.
+     *
+     * @param mayBeOrdinary false if the file may be cut off within quotes
+     */
+    static List<Answer> otherQuotes(
+            ImportOptions options, boolean backslashes, boolean mayBeOrdinary) {
+        List<Answer> answers = new ArrayList<>();
+        if (mayBeOrdinary && options.quotes() != ImportOptions.Quotes.NONE) {
+            answers.add(
+                    new Answer(
+                            "read a quote as an ordinary character",
+                            options.with(ImportOption.QUOTES, "none")));
+        }
+        if (backslashes && options.quotes() == ImportOptions.Quotes.DOUBLE) {
+            answers.add(
+                    new Answer(
+                            "read \\\" as a quote within quotes",
+                            options.with(ImportOption.QUOTES, "backslash")));
+        }
+        return answers;
+    }
+
+    /** Asks if a cell may span lines only because quotes have another meaning in this file. */
+    private void requireMeantQuotes(Row row) {
+        if (row.lines() == 1 || options.has(ImportOption.QUOTES)) {
+            return;
+        }
+        boolean swallowsTabs =
+                sample.separator() == '\t'
+                        && row.cells().stream().anyMatch(cell -> cell.contains("\t"));
+        boolean backslashes = row.cells().stream().anyMatch(cell -> cell.contains("\\\""));
+        if (swallowsTabs || backslashes) {
+            List<Answer> answers = new ArrayList<>(otherQuotes(options, backslashes, swallowsTabs));
+            answers.addFirst(
+                    new Answer(
+                            "read them as one row", options.with(ImportOption.QUOTES, "double")));
+            throw new ImportQuestion(
+                    "quotes join the lines %d to %d, which may be rows of their own."
+                            .formatted(row.line(), row.line() + row.lines() - 1),
+                    answers);
         }
     }
 
     /** Files that were joined have their header several times. */
-    private boolean isRepeatedHeader(List<String> row) {
-        return row.size() > 1
-                && row.size() == names.size()
-                && IntStream.range(0, row.size())
-                        .allMatch(i ->
-                                row.get(i)
-                                        .replace("\uFEFF", "")
-                                        .strip()
-                                        .equals(layout.header().get(i)));
+    private boolean isRepeatedHeader(Row row) {
+        return header.size() > 1
+                && row.cells().size() == header.size()
+                && row.cells().getLast().strip().equals(header.getLast())
+                && row.stripped().equals(header);
     }
 
-    private Item record(List<String> row) {
-        if (row.size() > names.size()
-                && TableRows.filled(row.subList(names.size(), row.size())) > 0) {
-            throw new InvalidInputException(
-                    ("the row has %d cells, and the header has %d. A cell that contains %s needs"
-                         + " quotes; if the file has another separator, name it with --separator.")
-                            .formatted(row.size(), names.size(), layout.separatorName()));
+    /** Whether a row is a remark or the like in a table of so many columns. */
+    static boolean isStray(Row row, int columns) {
+        String first = row.cells().getFirst();
+        return row.isRemark(columns)
+                || (row.cells().size() == 1
+                        && (columns > 1
+                                ? !WORD.matcher(first).matches()
+                                : ROW_COUNT.matcher(first).matches()));
+    }
+
+    private @Nullable String flawOf(Row row) {
+        if (isStray(row, names.size())) {
+            return "\"%s\" is not a row of the table."
+                    .formatted(ValueTextDecoder.truncate(row.cells().getFirst(), 80));
         }
+        if (!header.isEmpty() && row.length() > names.size()) {
+            return "the row has %d cells, and the header has %d. A cell that contains %s needs quotes."
+                    .formatted(row.cells().size(), names.size(), sample.separatorName());
+        }
+        if (row.cells().size() < names.size()
+                && text.endsWithin(row.line() + row.lines() - 1)
+                && !ledger.has(Reason.FILLED_UP)) {
+            return "the file ends within a row, after %d of %d cells. It may have been cut off."
+                    .formatted(row.cells().size(), names.size());
+        }
+        return null;
+    }
+
+    /** Without a header, a record has the cells of its row, however many they are. */
+    private Item record(Row row) {
+        List<String> cells = row.cells();
         Map<String, String> fields = new LinkedHashMap<>();
+        boolean filledUp = false;
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         try (JsonGenerator out = JsonCopy.newGenerator(json)) {
             out.writeStartObject();
-            for (int i = 0; i < names.size(); i++) {
-                String cell = i < row.size() ? row.get(i) : "";
+            for (int i = 0; i < (header.isEmpty() ? cells.size() : names.size()); i++) {
+                String name = i < names.size() ? names.get(i) : "column " + (i + 1);
+                String cell = i < cells.size() ? cells.get(i) : "";
                 // Spreadsheets also save the empty columns beside a table.
-                if (!cell.isBlank() || !layout.header().get(i).isEmpty()) {
-                    fields.put(names.get(i), cell);
-                    out.writeStringProperty(names.get(i), cell);
+                if (header.isEmpty() || !cell.isBlank() || !header.get(i).isEmpty()) {
+                    filledUp |= i >= cells.size();
+                    fields.put(name, cell);
+                    out.writeStringProperty(name, cell);
                 }
             }
             out.writeEndObject();
         }
-        return new Item(json.toByteArray(), fields);
+        return new Item(json.toByteArray(), fields, null, filledUp, null);
     }
 }

@@ -1,80 +1,119 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.EncodedKey;
-import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.client.files.ImportOption;
 import dev.minidynamo.client.files.ImportOptions;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.MultiValueMap;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The choices for an import on the page. An empty one is found out from the file.
+ * The choices for an import on the page.
  *
  * @param upload the id of the file in {@link Uploads}
- * @param prefix null if the user has not chosen one yet
- * @param existing {@code keep} if keys that exist keep their values
+ * @param options for an export, their prefix is the folder in which the user has begun
+ * @param folders the {@link FileFolders#idOf ids} of the chosen folders; null if the user has not
+ *     chosen yet
  */
 public record ImportForm(
         String upload,
-        @Nullable String prefix,
-        String field,
-        String charset,
-        String separator,
-        String array,
-        String existing) {
+        ImportOptions options,
+        boolean keepsExisting,
+        @Nullable List<String> folders) {
 
-    public ImportForm {
-        upload = Objects.requireNonNullElse(upload, "");
-        field = Objects.requireNonNullElse(field, "");
-        charset = Objects.requireNonNullElse(charset, "").strip();
-        separator = Objects.requireNonNullElse(separator, "");
-        array = Objects.requireNonNullElse(array, "");
-        existing = "keep".equals(existing) ? "keep" : "replace";
-    }
-
-    public static ImportForm of(String upload, @Nullable String prefix) {
-        return new ImportForm(upload, prefix, "", "", "", "", "");
-    }
-
-    ImportForm with(String chosenPrefix, String chosenField) {
+    /**
+     * Reads the fields of a request. An empty one is found out from the file, except the prefix.
+     */
+    static ImportForm parse(MultiValueMap<String, String> fields) {
+        ImportOptions options = ImportOptions.NONE;
+        for (ImportOption option : ImportOption.values()) {
+            options =
+                    options.with(
+                            option,
+                            fields.getOrDefault(nameOf(option), List.of()).stream()
+                                    .filter(value ->
+                                            !value.isEmpty() || option == ImportOption.PREFIX)
+                                    .toList());
+        }
         return new ImportForm(
-                upload, chosenPrefix, chosenField, charset, separator, array, existing);
+                Objects.requireNonNullElse(fields.getFirst("upload"), ""),
+                options,
+                "keep".equals(fields.getFirst("existing")),
+                fields.containsKey("folder")
+                        ? fields.get("folder").stream().filter(id -> !id.isEmpty()).toList()
+                        : null);
     }
 
-    public boolean keepsExisting() {
-        return existing.equals("keep");
+    /** The parameter {@code key} would open a key. */
+    private static String nameOf(ImportOption option) {
+        return option == ImportOption.KEY ? "field" : option.word();
     }
 
-    /** Throws an {@link InvalidInputException} if a choice is not valid. */
-    ImportOptions options() {
-        return ImportOptions.parse(
-                given(field),
-                Objects.requireNonNullElse(prefix, ""),
-                given(charset),
-                given(separator),
-                given(array));
+    /** Returns the first choices for another file, which keep only the prefix. */
+    ImportForm ofFile(String id) {
+        return new ImportForm(
+                id,
+                prefix() == null
+                        ? ImportOptions.NONE
+                        : ImportOptions.NONE.with(
+                                ImportOption.PREFIX, options.text(ImportOption.PREFIX)),
+                false,
+                null);
     }
 
-    private static @Nullable String given(String text) {
-        return text.isEmpty() ? null : text;
+    public ImportForm with(ImportOptions other) {
+        return new ImportForm(upload, other, keepsExisting, folders);
+    }
+
+    /** Returns null if neither the user nor the page has chosen one. */
+    public @Nullable String prefix() {
+        return options.has(ImportOption.PREFIX) ? options.text(ImportOption.PREFIX) : null;
+    }
+
+    /** Returns the value of the option with this word, or an empty text. */
+    public String value(String word) {
+        return Stream.of(ImportOption.values())
+                .filter(option -> option.word().equals(word))
+                .map(options::text)
+                .collect(Collectors.joining());
+    }
+
+    /** Whether any option is set beyond the key's fields and the prefix. */
+    public boolean readsInOwnWay() {
+        return !options.without(ImportOption.KEY).without(ImportOption.PREFIX).given().isEmpty();
+    }
+
+    /** Returns a text that is equal for two forms if they read the file in the same way. */
+    public String reading() {
+        return new ImportForm(upload, options.without(ImportOption.PREFIX), false, null).address();
     }
 
     /** Returns the address of the preview, relative to the dashboard. */
     public String address() {
-        StringBuilder address = new StringBuilder("keys?import");
-        BiConsumer<String, @Nullable String> add =
+        StringBuilder address =
+                new StringBuilder("keys?import&upload=" + EncodedKey.encode(upload));
+        BiConsumer<String, String> add =
                 (name, value) ->
-                        address.append(
-                                value == null ? "" : "&" + name + "=" + EncodedKey.encode(value));
-        add.accept("upload", upload);
-        add.accept("prefix", prefix);
-        add.accept("field", given(field));
-        add.accept("charset", given(charset));
-        add.accept("separator", given(separator));
-        add.accept("array", given(array));
-        add.accept("existing", keepsExisting() ? existing : null);
+                        address.append('&')
+                                .append(name)
+                                .append('=')
+                                .append(EncodedKey.encode(value));
+        options.given()
+                .forEach((option, values) ->
+                        values.forEach(value -> add.accept(nameOf(option), value)));
+        if (keepsExisting) {
+            add.accept("existing", "keep");
+        }
+        if (folders != null) {
+            add.accept("folder", "");
+            folders.forEach(id -> add.accept("folder", id));
+        }
         return address.toString();
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -48,13 +49,15 @@ class KeysJobController {
         this.frame = frame;
     }
 
-    /** Asks for a file, or shows its first keys. */
+    /** Asks for a file, or shows what its import would do. */
     @GetMapping(path = "/keys", params = "import")
-    ModelAndView showImport(ImportForm form) {
+    ModelAndView showImport(@RequestParam MultiValueMap<String, String> fields) {
+        ImportForm form = ImportForm.parse(fields);
         ModelAndView page =
                 frame.view("keys-import")
                         .addObject("list", frame.address().closed())
                         .addObject("prefix", form.prefix())
+                        .addObject("sampleRows", SampleTable.ROWS)
                         .addObject("maxBytes", Uploads.MAX_FILE_BYTES);
         try {
             if (!form.upload().isEmpty()) {
@@ -69,32 +72,34 @@ class KeysJobController {
     }
 
     /**
-     * Takes a whole file, or starts the import. It starts only with the choices whose first keys
-     * the user has seen, which {@code shown} names.
+     * Takes a whole file or the generated table, or starts the import; see {@link
+     * PageImport#start}.
      */
     @PostMapping(path = "/keys", params = "import")
     ModelAndView submitImport(
-            ImportForm form,
+            @RequestParam MultiValueMap<String, String> fields,
             @RequestParam(required = false) @Nullable Part file,
             @RequestParam(defaultValue = "") String shown,
+            @RequestParam(defaultValue = "") String shownPrefix,
             @RequestParam(required = false) @Nullable String start)
             throws IOException {
+        ImportForm form = ImportForm.parse(fields);
         try {
             Body content = KeysPageFrame.chosen(file);
             if (file != null && content != null) {
-                String id = uploads.add(file.getSubmittedFileName(), content).id();
-                return KeysPageFrame.redirect(ImportForm.of(id, form.prefix()).address());
+                return KeysPageFrame.redirect(
+                        form.ofFile(uploads.add(file.getSubmittedFileName(), content).id())
+                                .address());
             }
-            if (start == null) {
-                return KeysPageFrame.redirect(form.address());
+            if (fields.containsKey("sample")) {
+                return KeysPageFrame.redirect(
+                        form.ofFile(uploads.add(SampleTable.NAME, SampleTable.generate()).id())
+                                .address());
             }
-            if (!shown.equals(form.address())) {
-                return frame.done(
-                        form.address(),
-                        false,
-                        "Your choices have changed. Check the first keys, and press Import again.");
-            }
-            return KeysPageFrame.redirect(imports.start(start, form).address());
+            return KeysPageFrame.redirect(
+                    start == null
+                            ? form.address()
+                            : imports.start(start, form, shown, shownPrefix).address());
         } catch (KeysException e) {
             return frame.done(form.address(), false, e.sentence());
         }

@@ -2,13 +2,17 @@ package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeySource;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyImport;
+import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.client.files.ImportFile;
-import dev.minidynamo.client.files.ImportPreview;
+import dev.minidynamo.client.files.ImportOption;
+import dev.minidynamo.client.files.ImportQuestion;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
 
@@ -20,125 +24,228 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Previews and runs the import of an uploaded file, by the same code as the command. */
 @Service
 public class PageImport {
 
-    /** A larger file is checked while it is imported. */
-    private static final Duration CHECK_TIME = Duration.ofMillis(700);
+    /** After this time, the page shows the progress of a check instead of its result. */
+    private static final Duration PREVIEW_PATIENCE = Duration.ofMillis(700);
+
+    /** How long Import waits for the check of a prefix that was typed just before. */
+    private static final Duration START_PATIENCE = Duration.ofSeconds(5);
+
+    /** Each check remembers the keys of its file. */
+    private static final int MAX_CHECKS = 2;
 
     /**
-     * What the page shows before an import.
+     * What the page shows before an import. It has a problem, or a plan, or the check goes on.
      *
      * @param form the user's choices, completed by those that the page suggests
      * @param file null if the file cannot be opened with these choices
-     * @param problem why the file cannot be imported; null if it can
      */
     public record Preview(
             ImportForm form,
             @Nullable ImportFile file,
-            List<Row> rows,
-            List<String> notes,
-            @Nullable String problem) {}
+            @Nullable Problem problem,
+            @Nullable Plan plan,
+            int percent) {}
+
+    /** Why the file cannot be imported with these choices, and which others may help. */
+    public record Problem(String text, List<ImportQuestion.Answer> answers) {
+
+        static Problem of(String sentence, @Nullable Throwable error) {
+            return new Problem(
+                    StringUtils.capitalize(sentence), ImportQuestion.answersOf(error).reversed());
+        }
+    }
 
     /**
-     * One of the first entries.
+     * What the import would do.
      *
-     * @param exists null if the cluster cannot say
+     * @param first the first entries of the chosen folders
+     * @param refusal why the chosen folders cannot be stored; null if they can
      */
-    public record Row(String key, String value, @Nullable Boolean exists) {}
+    public record Plan(
+            List<Folder> folders,
+            List<Entry> first,
+            ImportCheck check,
+            FileFolders file,
+            @Nullable String refusal) {
+
+        public long keys() {
+            return folders.stream().filter(Folder::chosen).mapToLong(Folder::inFile).sum();
+        }
+
+        public List<String> notes() {
+            return sentences(check.summary().stream());
+        }
+
+        public boolean canStart() {
+            return refusal == null && keys() > 0;
+        }
+    }
+
+    public record Entry(String key, String value) {}
+
+    /**
+     * One folder of the file.
+     *
+     * @param label null for the keys of no other row
+     * @param inStore null if the nodes cannot say
+     */
+    public record Folder(
+            String id,
+            @Nullable String label,
+            long inFile,
+            StoreFolderCounts.@Nullable Count inStore,
+            boolean chosen,
+            boolean keepsExisting) {
+
+        private boolean isEmptyInStore() {
+            return inStore != null && inStore.certain() && inStore.keys() == 0;
+        }
+
+        public boolean mayReplace() {
+            return chosen && inFile > 0 && !keepsExisting && !isEmptyInStore();
+        }
+
+        public String effect() {
+            if (!chosen || inFile == 0) {
+                return "left as it is";
+            }
+            if (!mayReplace()) {
+                return isEmptyInStore() ? "all are new" : "keys that exist keep their values";
+            }
+            long most = inStore == null ? 0 : Math.min(inFile, inStore.keys());
+            if (inStore == null || most == 0) {
+                return "may replace values";
+            }
+            return "replaces up to "
+                    + (inStore.certain() ? "" : "about ")
+                    + DisplayFormat.count(most, "value");
+        }
+    }
 
     private final KeysService keys;
+    private final StoreFolderCounts store;
     private final Uploads uploads;
     private final KeyJobs jobs;
+    private final Executor checks =
+            Executors.newFixedThreadPool(
+                    MAX_CHECKS, Thread.ofPlatform().daemon().name("import-check").factory());
 
-    PageImport(KeysService keys, Uploads uploads, KeyJobs jobs) {
+    PageImport(KeysService keys, StoreFolderCounts store, Uploads uploads, KeyJobs jobs) {
         this.keys = keys;
+        this.store = store;
         this.uploads = uploads;
         this.jobs = jobs;
     }
 
-    public Preview preview(Upload upload, ImportForm given) {
+    Preview preview(Upload upload, ImportForm given) {
+        return preview(upload, given, PREVIEW_PATIENCE);
+    }
+
+    private Preview preview(Upload upload, ImportForm given, Duration patience) {
         ImportForm form = given;
         ImportFile file = null;
         try {
             file = new ImportFile(upload.open(_ -> {}), form.options());
             form = completed(form, file, upload.name());
-            file = new ImportFile(upload.open(_ -> {}), form.options());
-            long deadline = System.nanoTime() + CHECK_TIME.toNanos();
-            ImportPreview checked =
-                    ImportPreview.of(file.entries(), _ -> System.nanoTime() < deadline);
+            file = form.equals(given) ? file : new ImportFile(upload.open(_ -> {}), form.options());
+            file.requireSettled();
+            UploadCheck check =
+                    upload.checkWith(
+                            new UploadCheck.Input(form.options(), form.keepsExisting(), limits()),
+                            checks);
+            ImportCheck result = check.await(patience);
+            if (result != null && result.entries() == 0) {
+                throw new InvalidInputException("the file has no entries.");
+            }
             return new Preview(
                     form,
                     file,
-                    rows(checked),
-                    notes(checked, file, form),
-                    checked.entries() == 0 ? "The file has no entries." : null);
+                    null,
+                    result == null ? null : plan(form, check.folders(), result),
+                    check.percent());
         } catch (InvalidInputException e) {
-            return new Preview(form, file, List.of(), List.of(), forPage(e.sentence()));
+            return new Preview(form, file, Problem.of(e.sentence(), e), null, 0);
         } catch (IOException e) {
-            return new Preview(form, file, List.of(), List.of(), unreadable(e));
+            return new Preview(form, file, Problem.of(unreadable(e), null), null, 0);
         }
     }
 
-    /** Suggests a field and a prefix for a file of records. */
+    /** Suggests a key and a prefix for a file of records. */
     private static ImportForm completed(ImportForm form, ImportFile file, String fileName) {
-        if (form.field().isEmpty() && file.isExport()) {
-            return form.with("", "");
-        }
-        // Another charset or separator can give other fields.
-        String field = file.fields().contains(form.field()) ? form.field() : file.suggestedField();
-        if (field == null) {
-            throw new InvalidInputException(
-                    "the file is no export, and has no field that can be a key.");
+        if (file.isExport()) {
+            return form;
         }
         String folder = fileName.replaceFirst("(\\.\\w+)?(\\.gz)?$", "") + "/";
-        return form.with(Objects.requireNonNullElse(form.prefix(), folder), field);
+        return form.with(
+                file.withSuggestedKey()
+                        .with(
+                                ImportOption.PREFIX,
+                                Objects.requireNonNullElse(form.prefix(), folder)));
     }
 
-    private List<Row> rows(ImportPreview checked) {
-        List<Row> rows = new ArrayList<>();
-        boolean answering = true;
-        for (ImportPreview.Entry entry : checked.first()) {
-            EncodedKey key = EncodedKey.of(entry.key());
-            Boolean exists = null;
-            try {
-                exists = answering ? !keys.read(key).values().isEmpty() : null;
-            } catch (KeysException e) {
-                answering = false;
-            }
-            rows.add(new Row(key.visible(), entry.value(), exists));
+    private KeyApiDescription limits() {
+        try {
+            return keys.patientClient().describe();
+        } catch (ClientException noNode) {
+            return KeyApiDescription.UNKNOWN;
         }
-        return rows;
     }
 
-    private static List<String> notes(ImportPreview checked, ImportFile file, ImportForm form) {
-        String size =
-                checked.complete()
-                        ? "The file has %s %s."
-                                .formatted(
-                                        DisplayFormat.number(checked.entries()),
-                                        checked.entries() == 1 ? "entry" : "entries")
-                        : "The first %s entries are valid. The others are checked during the import."
-                                .formatted(DisplayFormat.number(checked.entries()));
-        return sentences(size, checked.warning(), file.repeated().summary(form.keepsExisting()));
+    private Plan plan(ImportForm form, FileFolders file, ImportCheck check) {
+        Map<String, StoreFolderCounts.Count> inStore = store.of(file);
+        Map<String, FileFolders.Contents> all = file.all();
+        List<Folder> folders = new ArrayList<>();
+        List<FileFolders.Contents> chosen = new ArrayList<>();
+        all.forEach((name, contents) -> {
+            String id = FileFolders.idOf(name);
+            boolean isChosen =
+                    form.folders() == null || all.size() == 1
+                            ? file.within().isEmpty() || name.equals(file.within())
+                            : form.folders().contains(id);
+            folders.add(
+                    new Folder(
+                            id,
+                            name.equals(FileFolders.OTHERS)
+                                    ? null
+                                    : KeysAddress.ofBytes(name).visible(),
+                            contents.keys,
+                            inStore.get(name),
+                            isChosen,
+                            form.keepsExisting()));
+            if (isChosen) {
+                chosen.add(contents);
+            }
+        });
+        return new Plan(
+                folders,
+                chosen.stream()
+                        .flatMap(contents -> contents.first.stream())
+                        .limit(ImportCheck.FIRST_ENTRIES)
+                        .toList(),
+                check,
+                file,
+                chosen.stream()
+                        .map(contents -> contents.problem)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null));
     }
 
-    private static List<String> sentences(String... texts) {
-        return Stream.of(texts)
-                .filter(text -> !text.isEmpty())
-                .map(StringUtils::capitalize)
-                .toList();
-    }
-
-    /** The page has a field for each option of the command. */
-    private static String forPage(String sentence) {
-        return StringUtils.capitalize(
-                sentence.replaceAll(" --(charset|array)=", " the $1 ")
-                        .replaceAll(" --(separator|key)", " the choice of the $1"));
+    private static List<String> sentences(Stream<String> texts) {
+        return texts.map(StringUtils::capitalize).toList();
     }
 
     private static String unreadable(IOException e) {
@@ -147,21 +254,45 @@ public class PageImport {
                 + ".";
     }
 
-    /** Starts the import; throws a {@link KeysException} if it cannot start. */
-    public KeyJob start(String id, ImportForm form) {
+    /**
+     * Starts the import if the whole file is valid, and the user has seen what it will replace.
+     * Otherwise throws a {@link KeysException}.
+     *
+     * @param shown the {@link ImportForm#reading} of the preview that the user has seen
+     * @param shownPrefix its prefix
+     */
+    KeyJob start(String id, ImportForm given, String shown, String shownPrefix) {
         KeyJob started = jobs.find(id);
         if (started != null) {
             return started;
         }
-        KeysAddress list =
-                KeysAddress.parse(
-                        "prefix="
-                                + EncodedKey.encode(Objects.requireNonNullElse(form.prefix(), "")));
+        Upload upload = uploads.get(given.upload());
+        Preview preview = preview(upload, given, START_PATIENCE);
+        ImportForm form = preview.form;
+        Plan plan = preview.plan;
+        String prefix = Objects.requireNonNullElse(form.prefix(), "");
+        if (plan == null
+                || !plan.canStart()
+                || !shown.equals(form.reading())
+                || (!shownPrefix.equals(prefix)
+                        && plan.folders.stream().anyMatch(Folder::mayReplace))) {
+            throw new KeysException(
+                    "Nothing was stored, because your choices have changed. Check what the import"
+                            + " will do now.");
+        }
+        Set<String> ids =
+                plan.folders.stream()
+                        .filter(Folder::chosen)
+                        .map(Folder::id)
+                        .collect(Collectors.toSet());
+        Predicate<byte[]> chosen = key -> ids.contains(FileFolders.idOf(plan.file.nameOf(key)));
         return jobs.start(
                 id,
-                "Import " + uploads.get(form.upload()).name(),
-                list,
-                job -> new Run(job, uploads.take(form.upload()), form)::run);
+                "Import " + upload.name(),
+                KeysAddress.parse("prefix=" + EncodedKey.encode(prefix)),
+                job ->
+                        new Run(job, uploads.take(form.upload()), form, chosen, plan.file.limits())
+                                ::run);
     }
 
     /** One import. It passes the entries on until the user stops it. */
@@ -170,42 +301,51 @@ public class PageImport {
         private final KeyJob job;
         private final Upload upload;
         private final ImportForm form;
+        private final Predicate<byte[]> chosen;
+        private final KeyApiDescription limits;
         private volatile long bytesRead;
         private volatile KeyImport.Counts counts = KeyImport.Counts.NONE;
         private boolean stopped;
 
-        Run(KeyJob job, Upload upload, ImportForm form) {
+        Run(
+                KeyJob job,
+                Upload upload,
+                ImportForm form,
+                Predicate<byte[]> chosen,
+                KeyApiDescription limits) {
+            this.chosen = chosen;
+            this.limits = limits;
             this.job = job;
             this.upload = upload;
             this.form = form;
         }
 
         KeyJob.Result run() {
+            KeyClient nodes = keys.patientClient();
+            KeyJob.Result result = store(nodes);
+            return new KeyJob.Result(
+                    result.good() && nodes.warning().isEmpty(),
+                    (result.text() + " " + nodes.warning()).strip());
+        }
+
+        private KeyJob.Result store(KeyClient nodes) {
             try (upload) {
                 ImportFile file =
                         new ImportFile(
                                 upload.open(position -> bytesRead = position), form.options());
-                counts =
-                        new KeyImport(
-                                        keys.patientClient(),
-                                        KeyQuery.NONE,
-                                        form.keepsExisting(),
-                                        this::report)
-                                .run(untilStopped(file.entries()));
-                return new KeyJob.Result(
-                        !stopped,
-                        String.join(
-                                " ",
-                                sentences(
-                                        stopped ? "The import was stopped." : "",
-                                        stored(),
-                                        skipped(counts.alreadyThere(), "already exist"),
-                                        skipped(counts.expired(), "have expired"),
-                                        file.repeated().summary(form.keepsExisting()))));
+                KeyImport storing =
+                        new KeyImport(nodes, KeyQuery.NONE, form.keepsExisting(), this::report);
+                counts = storing.run(untilStopped(file.entries(chosen, limits.maxValueBytes())));
+                List<String> text =
+                        new ArrayList<>(
+                                stopped
+                                        ? List.of("The import was stopped.", stored())
+                                        : List.of(stored()));
+                text.addAll(counts.summary());
+                text.addAll(file.ledger().summary(storing.repeated()));
+                return new KeyJob.Result(!stopped, String.join(" ", sentences(text.stream())));
             } catch (ClientException e) {
-                return new KeyJob.Result(false, forPage(e.sentence()));
-            } catch (InvalidInputException e) {
-                return new KeyJob.Result(false, forPage(e.sentence()));
+                return new KeyJob.Result(false, StringUtils.capitalize(e.sentence()));
             } catch (IOException e) {
                 return new KeyJob.Result(false, unreadable(e) + " " + stored());
             }
@@ -237,12 +377,6 @@ public class PageImport {
 
         private String stored() {
             return "Stored " + DisplayFormat.count(counts.stored(), "key") + ".";
-        }
-
-        private static String skipped(long count, String reason) {
-            return count == 0
-                    ? ""
-                    : "Skipped keys that %s: %s.".formatted(reason, DisplayFormat.number(count));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.stereotype.Component;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /**
@@ -47,6 +49,7 @@ public class Uploads {
         private final String type;
         private final FileChannel file;
         private volatile long size;
+        private @Nullable UploadCheck check;
 
         private Upload(String name, String type) throws IOException {
             this.name = name;
@@ -77,6 +80,24 @@ public class Uploads {
                 throw new KeysException("This file is too large for a value.");
             }
             return new Body(type, open(_ -> {}).readAllBytes());
+        }
+
+        private synchronized boolean isChecked() {
+            return check != null;
+        }
+
+        /**
+         * Returns the check of this file with these choices. It replaces one with other choices.
+         */
+        synchronized UploadCheck checkWith(UploadCheck.Input input, Executor threads) {
+            if (check != null && check.input().equals(input)) {
+                return check;
+            }
+            if (check != null) {
+                check.cancel();
+            }
+            check = new UploadCheck(this, input, threads);
+            return check;
         }
 
         /** Reads the file from its beginning; {@code progress} gets the bytes read so far. */
@@ -149,6 +170,10 @@ public class Uploads {
     public synchronized Upload append(String id, long offset, byte[] part) {
         Upload upload = get(id);
         try {
+            if (upload.isChecked()) {
+                throw new KeysException(
+                        "The file cannot grow after its check has begun. Choose it again.");
+            }
             if (offset != upload.size) {
                 throw new KeysException("A part of the file is missing. Choose the file again.");
             }

@@ -39,7 +39,7 @@ public record KeyFolderQuery(String prefix, String pattern, String after, int li
     }
 
     /** Returns the name of the row that counts a key. */
-    String rowOf(String key) {
+    public String rowOf(String key) {
         int end = endOfFolder(key);
         return end < 0 ? key : key.substring(0, end);
     }

@@ -137,7 +137,7 @@ class ManyKeysTest {
         assertThat(store(lines).stored()).isEqualTo(2_200);
         assertThat(methods()).startsWith("OPTIONS", "POST").containsOnly("OPTIONS", "POST");
         assertThat(store(lines + lines("d", 1), true, 1))
-                .isEqualTo(new KeyImport.Counts(1, 0, 2_200));
+                .isEqualTo(new KeyImport.Counts(1, 0, 2_200, 0));
         assertThat(export()).isEqualTo(lines + lines("d", 1));
         assertThat(methods()).hasSizeLessThan(20);
     }
@@ -148,7 +148,7 @@ class ManyKeysTest {
         store(twice);
         assertThat(export()).isEqualTo("{\"key\":\"cart/00000\",\"value\":\"last\"}\n");
         assertThat(store(twice.replace("cart/", "a"), true, 1))
-                .isEqualTo(new KeyImport.Counts(1, 0, 1));
+                .isEqualTo(new KeyImport.Counts(1, 0, 0, 1));
     }
 
     @Test

@@ -182,6 +182,6 @@ class UnansweredWritesTest {
         producer.flush();
         await().until(() -> valueOf("a").equals("1"));
         producer.close();
-        assertThat(running.get()).isEqualTo(new KeyImport.Counts(1, 1, 0));
+        assertThat(running.get()).isEqualTo(new KeyImport.Counts(1, 1, 0, 0));
     }
 }

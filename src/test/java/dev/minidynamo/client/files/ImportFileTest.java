@@ -6,9 +6,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.api.KeySource;
 import dev.minidynamo.api.SiblingValue;
+import dev.minidynamo.client.bulk.RepeatedKeys;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Files as people have them, and what becomes of their records. */
@@ -41,39 +41,36 @@ class ImportFileTest {
     private static final String OBJECTS =
             CLEAN.get(0).substring(6) + "," + CLEAN.get(1).substring(6);
 
-    private static ImportOptions key(String field) {
-        return new ImportOptions(field, "p/", null, null, null);
+    private static ImportOptions key(String... fields) {
+        return ImportOptions.NONE
+                .with(ImportOption.PREFIX, "p/")
+                .with(ImportOption.KEY, List.of(fields));
     }
 
-    private static List<String> read(byte[] file, ImportOptions options) throws IOException {
-        KeySource entries = new ImportFile(new ByteArrayInputStream(file), options).entries();
+    private final List<String> summary = new ArrayList<>();
+
+    private List<String> read(byte[] file, ImportOptions options) throws IOException {
+        ImportFile opened = new ImportFile(new ByteArrayInputStream(file), options);
         List<String> lines = new ArrayList<>();
-        ImportPreview.of(
-                new KeySource() {
-                    @Override
-                    public KeyLine next() throws IOException {
-                        KeyLine line = entries.next();
-                        if (line != null) {
-                            assertThat(line.values().getFirst().contentType())
+        ImportCheck check =
+                ImportCheck.of(
+                        opened.entries(_ -> true, KeyLimits.MAX_VALUE_BYTES),
+                        opened.ledger(),
+                        false,
+                        (entry, _, _) -> {
+                            assertThat(entry.values().getFirst().contentType())
                                     .isEqualTo("application/json");
                             lines.add(
-                                    Key.of(line.key())
+                                    Key.of(entry.key())
                                             + " "
-                                            + SiblingValue.text(line.values().getFirst().bytes()));
-                        }
-                        return line;
-                    }
-
-                    @Override
-                    public int line() {
-                        return entries.line();
-                    }
-                },
-                _ -> true);
+                                            + SiblingValue.text(entry.values().getFirst().bytes()));
+                        });
+        summary.clear();
+        summary.addAll(check.summary());
         return lines;
     }
 
-    private static List<String> read(String file, ImportOptions options) throws IOException {
+    private List<String> read(String file, ImportOptions options) throws IOException {
         return read(file.getBytes(StandardCharsets.UTF_8), options);
     }
 
@@ -89,6 +86,9 @@ class ImportFileTest {
                 arguments("empty rows", "\n" + SEMICOLONS.replace("\n", "\n;;\n\n")),
                 arguments("a title", "Prices, by code\nCode\n\n" + SEMICOLONS),
                 arguments("a title with separators", "Prices;;\nas of;2020;\n;;\n" + SEMICOLONS),
+                arguments("remarks", "# one, two, three\n# four, five, six\n# seven\n" + COMMAS),
+                arguments("facts above", "source;shop\nyear;2020\nunit;euro\n" + SEMICOLONS),
+                arguments("a row above", "Key;Person;Money\n" + SEMICOLONS),
                 arguments("a declared separator", "sep=;\n" + SEMICOLONS),
                 arguments(
                         "empty columns",
@@ -117,7 +117,11 @@ class ImportFileTest {
                         StandardCharsets.UTF_16LE,
                         StandardCharsets.UTF_16BE)) {
             assertThat(read(text.getBytes(charset), key("code"))).isEqualTo(CLEAN);
-            assertThat(read(("\uFEFF" + text).getBytes(charset), key("CODE"))).isEqualTo(CLEAN);
+            assertThat(
+                            read(
+                                    ("\uFEFF" + text).getBytes(charset),
+                                    key(name.equals("a row above") ? "code" : "CODE")))
+                    .isEqualTo(CLEAN);
         }
     }
 
@@ -126,12 +130,12 @@ class ImportFileTest {
         Charset windows = Charset.forName("windows-1252");
         byte[] file = (SEMICOLONS.replace("ë", "e") + "009;Zoë;1\n").getBytes(windows);
         assertThatThrownBy(() -> read(file, key("code")))
-                .hasMessageContainingAll(
-                        "entry 3: line 4 has bytes that are not UTF-8", "--charset=windows-1252");
+                .hasMessageContaining("entry 3: line 4 has bytes that are not UTF-8")
+                .satisfies(error -> assertThat(answers(error)).isEqualTo("charset=[windows-1252]"));
         assertThat(
                         read(
                                 SEMICOLONS.getBytes(windows),
-                                new ImportOptions("code", "p/", windows, null, null)))
+                                key("code").with(ImportOption.CHARSET, "windows-1252")))
                 .isEqualTo(CLEAN);
     }
 
@@ -141,7 +145,7 @@ class ImportFileTest {
                 "{\"o\":{\"id\":1.50},\"n\":[1e3,-0.0,12345678901234567890123,null,true],\"e\":\"😀\"}";
         assertThat(read(record.replace(",", " ,\n "), key("o.id")))
                 .containsExactly("p/1.50 " + record);
-        assertThat(read("{\"key\":\"a\",\"value\":" + record + "}", ImportOptions.OF_EXPORT))
+        assertThat(read("{\"key\":\"a\",\"value\":" + record + "}", ImportOptions.NONE))
                 .containsExactly("a " + record);
     }
 
@@ -149,8 +153,8 @@ class ImportFileTest {
     void aRecordWithAnArrayOfObjectsIsStillARecord() throws IOException {
         String order = "{\"id\":1,\"items\":[{\"id\":2}]}";
         assertThat(read(order + "\n" + order, key("id"))).containsOnly("p/1 " + order);
-        assertThat(read(order, new ImportOptions("id", "", null, null, "items")))
-                .containsExactly("2 {\"id\":2}");
+        assertThat(read(order, key("id").with(ImportOption.ARRAY, "items")))
+                .containsExactly("p/2 {\"id\":2}");
     }
 
     @Test
@@ -162,56 +166,201 @@ class ImportFileTest {
                         "p/a {\"column 1\":\"0\",\"code\":\"a\",\"x\":\"1\\r\\n2\",\"x 4\":\"3\"}");
     }
 
+    /** Returns the options in which each answer differs from {@code key("id")}. */
+    private static String answers(Throwable error) {
+        return ImportQuestion.answersOf(error).stream()
+                .map(answer ->
+                        answer.options().given().entrySet().stream()
+                                .filter(option ->
+                                        option.getKey() != ImportOption.PREFIX
+                                                && !List.of(List.of("id"), List.of("code"))
+                                                        .contains(option.getValue()))
+                                .map(option -> option.getKey().word() + "=" + option.getValue())
+                                .collect(Collectors.joining(" ")))
+                .collect(Collectors.joining(" or "));
+    }
+
     static Stream<Arguments> faults() {
         String big = "x".repeat(KeyLimits.MAX_VALUE_BYTES + 1);
         String many = "{\"id\":1},".repeat(40_000) + "{\"id\":1}";
+        String skip = "skip-invalid=[true]";
         return Stream.of(
                 arguments(
                         "a,b\n1,2\n",
-                        "the table has no column \"id\"; its columns are \"a\", \"b\""),
+                        "the table has no column \"id\"; its columns are \"a\", \"b\", in line 1.",
+                        "header=[none] key=[column 1] or key=[a]"),
+                arguments(
+                        "a,b\nFR,x\nHU,y\nID,z\nIE,w\n",
+                        "Line 4 has such a cell",
+                        "header=[4] or key=[a]"),
+                arguments("a,b\nID,z\nIE,w\n", "Line 2 has such a cell", "header=[2] or key=[a]"),
+                arguments(
+                        "state\nAL\nAK\nID\nIL\n",
+                        "Line 4 has such a cell",
+                        "header=[4] or key=[state]"),
+                arguments(
+                        "10;Saw\n11;File\n",
+                        "looks like a row",
+                        "key=[10] or header=[none] key=[column 1]"),
+                arguments(
+                        "shop,item\nBern,Saw\nBern,File\nOslo,Saw\n",
+                        "no column",
+                        "header=[none] key=[column 1, column 2] or key=[shop, item]"),
+                arguments("id\na,b\nc,d\n", "separate the cells", "separator=[,] or separator=[;]"),
                 arguments(
                         "id,b\n1,2\n\n,total\n",
-                        "line 4, entry 2: the record {\"id\":\"\",\"b\":\"total\"} has no text"),
+                        "line 4, entry 2: the record {\"id\":\"\",\"b\":\"total\"} has no text",
+                        skip),
                 arguments(
                         "id,b\n1,2\n2,3,4\n",
-                        "line 3, entry 2: the row has 3 cells, and the header has 2"),
+                        "line 3, entry 2: the row has 3 cells, and the header has 2",
+                        skip),
+                arguments("id|b\n1|2\n(1 row)\n", "\"(1 row)\" is not a row", skip),
+                arguments("id,b\n1,2\n# checked, twice\n", "is not a row", skip),
+                arguments("id,b,c\n1,2,3\n2,3", "the file ends within a row", skip),
                 arguments(
                         "id,b\n1,\"2\n2,3\n",
-                        "line 2, entry 1: the row has a quote that is not closed"),
-                arguments("id,a;id\n1,2;3\n", "choose one with --separator"),
-                arguments("Id,ID\n1,2\n", "write --key exactly"),
-                arguments("id,b\n1," + big, "larger than the largest value"),
-                arguments("id,b\n1,\"" + big + big, "perhaps a quote is not closed"),
-                arguments("id,b\n1" + ",".repeat(20_000), "more than 16384 cells"),
-                arguments("id\n" + "k".repeat(1_023), "the key has 1025 bytes"),
+                        "line 2, entry 1: the row has a quote that is not closed",
+                        ""),
+                arguments(
+                        "id\tb\n1\t\"long\n2\t12\"\n",
+                        "quotes join the lines 2 to 3",
+                        "quotes=[double] or quotes=[none]"),
+                arguments(
+                        "id,b\n1,\"a \\\"b\\\" c\"\n",
+                        "text after a closing quote",
+                        "quotes=[none] or quotes=[backslash]"),
+                arguments(
+                        "id,a;id\n1,2;3\n",
+                        "whether commas or semicolons",
+                        "separator=[;] or separator=[,]"),
+                arguments("Id,ID\n1,2\n", "can mean \"Id\", \"ID\"", "key=[ID] or key=[Id]"),
+                arguments("id,b\n1," + big, "larger than the largest value", skip),
+                arguments("id,b\n1,\"" + big + big, "perhaps a quote is not closed", ""),
+                arguments("id,b\n1" + ",".repeat(20_000), "more than 16384 cells", ""),
+                arguments("id\n" + "k".repeat(1_023), "the key has 1025 bytes", skip),
                 arguments(
                         "{\"id\":1}\n{\"di\":2}",
                         "line 2, entry 2: the record {\"di\":2} has no text or number in the field"
-                                + " \"id\"; it has \"di\""),
-                arguments("[{\"id\":1},\n2]", "line 2, entry 2: a record must be an object"),
-                arguments("[{\"id\":1}", "invalid JSON"),
-                arguments("{\"id\":1,\"b\":\"" + big + "\"}", "larger than the largest value"),
-                arguments("{\"a\":[{\"id\":1}],\"b\":[{\"id\":2}]}", "--array=a"),
-                arguments("{\"a\":[" + many + "],\"b\":[{\"id\":2}]}", "--array=a"),
-                arguments("{\"id\":1,\"a\":[{\"id\":2}]}", "--array=a"));
+                                + " \"id\"; it has \"di\"",
+                        skip),
+                arguments("[{\"id\":1},\n2]", "line 2, entry 2: a record must be an object", skip),
+                arguments("[{\"id\":1}", "invalid JSON", ""),
+                arguments(
+                        "{\"id\":1,\"b\":\"" + big + "\"}", "larger than the largest value", skip),
+                arguments("{\"id\":1,\"b\":" + "[".repeat(2_000), "nested more than", ""),
+                arguments(
+                        "{\"id\":" + "1".repeat(2_000) + "}",
+                        "a number has more than 1000 digits",
+                        ""),
+                arguments(
+                        "{\"id\":1,\"" + "n".repeat(60_000) + "\":1}",
+                        "the name of a field has more than",
+                        ""),
+                arguments(
+                        "{\"a\":[{\"id\":1}],\"b\":[{\"id\":2}]}",
+                        "where the records are",
+                        "array=[b] or array=[a]"),
+                arguments(
+                        "{\"a\":[" + many + "],\"b\":{\"c\":[{\"id\":2}]}}",
+                        "in \"a\", and in \"b.c\"",
+                        "array=[b.c] or array=[a]"),
+                arguments(
+                        "{\"id\":1,\"a\":[{\"id\":2}]}",
+                        "and at the top",
+                        "array=[.] or array=[a]"),
+                arguments(
+                        "{\"a\":[{\"id\":2}]}\n{\"id\":1,\"a\":[]}",
+                        "and at the top",
+                        "array=[.] or array=[a]"),
+                arguments("[{\"n\":1,\"a\":[{\"id\":2}]}]", "where the records are", "array=[a]"),
+                arguments(
+                        "{\"x\":{\"n\":1},\"y\":{\"n\":2}}",
+                        "names such as \"x\", \"y\"",
+                        "key-names=[true]"));
     }
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("faults")
-    void aFaultIsNamedWithItsPlaceAndItsRemedy(String file, String message) {
+    void aFaultIsNamedWithItsPlaceAndItsRemedies(String file, String message, String remedies) {
         assertThatThrownBy(() -> read(file, key("id")))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining(message);
+                .hasMessageContaining(message)
+                .satisfies(error -> assertThat(answers(error)).isEqualTo(remedies));
+    }
+
+    @Test
+    void theSummaryNamesEachReasonWithItsFirstLine() throws IOException {
+        String table =
+                "Tools\n\n"
+                        + "id,name,shelf\n"
+                        + "1,\"two\n"
+                        + "lines\",A\n\n"
+                        + "2,Saw\n"
+                        + "id,name,shelf\n"
+                        + "# remark\n"
+                        + "1,File,B\n";
+        assertThat(read(table, key("id").with(ImportOption.SKIP_INVALID, ImportOptions.ON)))
+                .hasSize(3);
+        assertThat(summary)
+                .containsExactly(
+                        "lines of the header: 1, at line 3.",
+                        "empty lines: 1, at line 6.",
+                        "lines left out above the header: 2, the first at line 1.",
+                        "lines that repeat the header: 1, at line 8.",
+                        "lines that continue a cell within quotes: 1, at line 5.",
+                        "invalid records that were skipped: 1, at line 9.",
+                        "rows that are too short, and were filled up with empty cells: 1, at line"
+                                + " 7.",
+                        "records that were replaced by a later one with the same key: 1, at line 4,"
+                                + " with the key p/1.");
+        read("\nid,name\n1,Saw\n\n", key("id"));
+        assertThat(summary).isEmpty();
+    }
+
+    @Test
+    void eachOptionSettlesItsQuestion() throws IOException {
+        assertThat(
+                        read(
+                                "\"A title\n1,x\n2,y\nid,b\n3,z\n",
+                                key("id").with(ImportOption.HEADER, "4")))
+                .containsExactly("p/3 {\"id\":\"3\",\"b\":\"z\"}");
+        assertThat(
+                        read(
+                                "a;b\nc;d;e\n",
+                                key("column 2", "column 1").with(ImportOption.HEADER, "none")))
+                .containsExactly(
+                        "p/b/a {\"column 1\":\"a\",\"column 2\":\"b\"}",
+                        "p/d/c {\"column 1\":\"c\",\"column 2\":\"d\",\"column 3\":\"e\"}");
+        assertThat(
+                        read(
+                                "id,b,c\n1,\"\\\"a\\\\\",\\N\n",
+                                key("id").with(ImportOption.QUOTES, "backslash")))
+                .containsExactly("p/1 {\"id\":\"1\",\"b\":\"\\\"a\\\\\",\"c\":\"\\\\N\"}");
+        assertThat(
+                        read(
+                                "{\"g\":[{\"a\":[{\"id\":1}]},{\"a\":[{\"id\":2}]}]}",
+                                key("id").with(ImportOption.ARRAY, "g.a")))
+                .containsExactly("p/1 {\"id\":1}", "p/2 {\"id\":2}");
+        assertThat(read("{\"id\":1,\"a\":[{\"id\":2}]}", key("id").with(ImportOption.ARRAY, ".")))
+                .containsExactly("p/1 {\"id\":1,\"a\":[{\"id\":2}]}");
+        assertThat(
+                        read(
+                                "{\"v\":1,\"d\":{\"x\":{\"n\":1.0},\"y\":[2]}}",
+                                key().with(ImportOption.KEY_NAMES, ImportOptions.ON)
+                                        .with(ImportOption.ARRAY, "d")))
+                .containsExactly("p/x {\"n\":1.0}", "p/y [2]");
     }
 
     @Test
     void repeatedKeysAreCountedUpToALimit() {
-        RepeatedKeys repeated = new RepeatedKeys();
+        RepeatedKeys repeated = new RepeatedKeys(false);
         for (int i = 0; i <= RepeatedKeys.MAX_KEYS; i++) {
-            repeated.add(ByteBuffer.allocate(4).putInt(i).array());
+            repeated.add(ByteBuffer.allocate(4).putInt(i).array(), i + 1);
         }
-        repeated.add(ByteBuffer.allocate(4).putInt(7).array());
-        assertThat(repeated.summary(false))
-                .contains("earlier key: 1,", "Only the first 1500000 keys");
+        assertThat(repeated.summary()).as("keys in order need no comparison").isEmpty();
+        repeated.add(ByteBuffer.allocate(4).putInt(7).array(), 0);
+        assertThat(String.join(" ", repeated.summary()))
+                .contains("same key: 1, at line 8,", "only the first 1500000 keys");
     }
 }

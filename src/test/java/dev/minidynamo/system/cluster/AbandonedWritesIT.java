@@ -96,7 +96,7 @@ class AbandonedWritesIT {
         }
         Path file = Files.write(cluster.folder().resolve("keys.jsonl"), lines);
         assertThat(command(cluster, url, "import", file.toString()))
-                .contains("keys stored: " + lines.size());
+                .contains("keys stored: " + KEYS);
     }
 
     /** Runs a command whose clock is an hour ahead, and which turns to n2 next. */

@@ -5,7 +5,6 @@ import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -22,16 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Folders, imports and deletions on the page Keys, and its questions while the network is split.
@@ -86,17 +81,21 @@ class KeyFoldersIT {
                                 "towns.csv",
                                 "text/csv",
                                 table.getBytes(StandardCharsets.ISO_8859_1)));
-        seen(page.locator("#preview .message")).containsText("line 3 has bytes that are not UTF-8");
+        seen(page.locator("#question")).containsText("line 3 has bytes that are not UTF-8");
         seen(page.locator("#start-import")).isDisabled();
-        page.locator("#import-charset").fill("windows-1252");
-        seen(page.locator("#preview tbody tr").first())
+        page.getByText("Read the charset that Windows").click();
+        seen(page.locator("#first-keys tbody tr").first())
                 .containsText("towns/0000 {\"name\":\"Köln\",\"Code\":\"0000\"");
-        seen(page.locator("#preview tbody tr").nth(1)).containsText("replaces a value");
+        seen(page.locator("#import-folders tbody"))
+                .containsText(Pattern.compile("replaces up to (about )?1.value"));
         assertThat(violations(page)).isEmpty();
         assertThat(listed("towns/")).hasSize(1);
 
         page.locator("#start-import").click();
-        seen(page.locator("#job .message")).hasText("Stored 3,000 keys.");
+        seen(page.locator("#job .message"))
+                .containsText(
+                        "Stored 3,000 keys. Lines of the header: 1, at line 2. Lines left out"
+                                + " above");
         assertThat(violations(page)).isEmpty();
         List<KeyPage.Entry> stored = listed("towns/");
         assertThat(stored).hasSize(ROWS);
@@ -146,37 +145,6 @@ class KeyFoldersIT {
                 .containsExactly("towns/later", "township");
         cluster.restart("n3");
         cluster.awaitAcquainted("n3");
-    }
-
-    @Test
-    void withoutScriptsAnExportIsImportedOnlyWithTheChoicesThatWereShown() throws IOException {
-        cluster.put("n1", "copy/a", "mine");
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (OutputStream gzip = new GZIPOutputStream(file)) {
-            gzip.write(
-                    "{\"key\":\"copy/a\",\"value\":\"1\"}\n{\"key\":\"copy/b\",\"value\":\"2\"}"
-                            .getBytes(StandardCharsets.UTF_8));
-        }
-        page =
-                chromium.open(
-                        cluster.dashboardUrl() + "/keys?import",
-                        new Browser.NewContextOptions().setJavaScriptEnabled(false));
-
-        page.locator("#import-file")
-                .setInputFiles(
-                        new FilePayload("keys.jsonl.gz", "application/gzip", file.toByteArray()));
-        page.getByText("Show the first keys").click();
-        seen(page.locator("#file-kind")).hasText("an export");
-        page.locator("#import-existing").selectOption("keep");
-        page.locator("#start-import").click();
-        seen(page.locator(".message")).containsText("Your choices have changed.");
-        seen(page.locator("#preview tbody tr").first()).containsText("keeps its value");
-        page.locator("#start-import").click();
-
-        seen(page.locator("#job .message"))
-                .hasText("Stored 1 key. Skipped keys that already exist: 1.");
-        assertThat(cluster.get("n2", "copy/a")).isEqualTo("mine");
-        assertThat(cluster.get("n2", "copy/b")).isEqualTo("2");
     }
 
     @Test

@@ -1,0 +1,26 @@
+package dev.minidynamo.client.files;
+
+import java.util.Locale;
+
+/** The options that say how a file of records is read. The command and the page have the same. */
+public enum ImportOption {
+    HEADER,
+    SEPARATOR,
+    QUOTES,
+    CHARSET,
+    ARRAY,
+    KEY,
+    KEY_NAMES,
+    PREFIX,
+    SKIP_INVALID;
+
+    /** Returns the name of the flag, without its dashes. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether it is only on or off. */
+    public boolean isSwitch() {
+        return this == KEY_NAMES || this == SKIP_INVALID;
+    }
+}

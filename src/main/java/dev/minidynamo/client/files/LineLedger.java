@@ -1,0 +1,84 @@
+package dev.minidynamo.client.files;
+
+import dev.minidynamo.client.bulk.RepeatedKeys;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts the lines of a file that did not simply become a key, by their reason. In JSON, it counts
+ * records.
+ */
+public final class LineLedger {
+
+    enum Reason {
+        HEADER("header", "lines of the header"),
+        EMPTY("empty", "empty lines"),
+        ABOVE_HEADER("aboveHeader", "lines left out above the header"),
+        REPEATED_HEADER("repeatedHeader", "lines that repeat the header"),
+        CONTINUED("continued", "lines that continue a cell within quotes"),
+        INVALID("invalid", "invalid records that were skipped"),
+        OTHER_ARRAY("inOtherArrays", "objects of other arrays that were left out"),
+        NOT_CHOSEN("notChosen", "keys of other folders that were left out"),
+        /** These rows are stored, so they do not add to the sum. */
+        FILLED_UP("filledUp", "rows that are too short, and were filled up with empty cells");
+
+        private final String field;
+        private final String words;
+
+        Reason(String field, String words) {
+            this.field = field;
+            this.words = words;
+        }
+    }
+
+    /** How often a reason has applied, and at which line first. */
+    public record Tally(long count, int firstLine) {}
+
+    private final Map<Reason, Tally> tallies = new EnumMap<>(Reason.class);
+
+    void add(Reason reason, int line, int count) {
+        if (count > 0) {
+            tallies.merge(
+                    reason,
+                    new Tally(count, line),
+                    (earlier, _) -> new Tally(earlier.count + count, earlier.firstLine));
+        }
+    }
+
+    boolean has(Reason reason) {
+        return tallies.containsKey(reason);
+    }
+
+    /** Returns the tallies by the names of their fields in JSON. */
+    public Map<String, Tally> byField() {
+        Map<String, Tally> fields = new LinkedHashMap<>();
+        tallies.forEach((reason, tally) -> fields.put(reason.field, tally));
+        return fields;
+    }
+
+    /**
+     * Returns a sentence for each reason, and for the repeated keys. There is none for a file that
+     * has only records, a header and empty lines.
+     */
+    public List<String> summary(RepeatedKeys repeated) {
+        List<String> sentences = new ArrayList<>();
+        if (repeated.count() > 0
+                || !EnumSet.of(Reason.HEADER, Reason.EMPTY).containsAll(tallies.keySet())) {
+            tallies.forEach((reason, tally) ->
+                    sentences.add(
+                            "%s: %d, %s line %d."
+                                    .formatted(
+                                            reason.words,
+                                            tally.count,
+                                            tally.count == 1 ? "at" : "the first at",
+                                            tally.firstLine)));
+        }
+        sentences.addAll(repeated.summary());
+        return sentences;
+    }
+}

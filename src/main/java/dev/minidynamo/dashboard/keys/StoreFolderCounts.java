@@ -1,0 +1,91 @@
+package dev.minidynamo.dashboard.keys;
+
+import org.springframework.stereotype.Component;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Says how many keys the store has in the folders of a file, for the preview of an import. */
+@Component
+public class StoreFolderCounts {
+
+    /** Each page is a pass over the index of each node. */
+    private static final int MAX_PAGES = 4;
+
+    /**
+     * @param certain whether the nodes agree, and are enough for a read
+     */
+    public record Count(long keys, boolean certain) {
+
+        static Count of(KeyCount count) {
+            return new Count(count.tally().keys(), count.certain());
+        }
+
+        Count minus(Count part) {
+            return new Count(Math.max(0, keys - part.keys), certain && part.certain);
+        }
+    }
+
+    private final KeyListService lists;
+
+    StoreFolderCounts(KeyListService lists) {
+        this.lists = lists;
+    }
+
+    /** Returns the counts by the names of the folders, without those that are not known. */
+    Map<String, Count> of(FileFolders file) {
+        Map<String, Count> counts = new HashMap<>();
+        Set<String> names = file.all().keySet();
+        String within = file.within();
+        try {
+            KeyCount own =
+                    within.isEmpty()
+                            ? null
+                            : lists.list(KeysAddress.ALL_KEYS.list(KeysAddress.ofBytes(within)))
+                                    .total();
+            if (!names.equals(Set.of(within)) || within.isEmpty()) {
+                countTop(names, counts);
+            }
+            if (own != null) {
+                String around =
+                        names.contains(FileFolders.topOf(within))
+                                ? FileFolders.topOf(within)
+                                : FileFolders.OTHERS;
+                counts.computeIfPresent(around, (_, all) -> all.minus(Count.of(own)));
+                counts.put(within, Count.of(own));
+            }
+        } catch (KeysException noNode) {
+            counts.clear();
+        }
+        return counts;
+    }
+
+    /** The list has its folders first, and shows a folder with one key as that key. */
+    private void countTop(Set<String> names, Map<String, Count> counts) {
+        KeysAddress address = KeysAddress.ALL_KEYS;
+        for (int page = 0; page < MAX_PAGES; page++) {
+            KeyListing listing = lists.list(address);
+            KeyCount total = listing.total();
+            if (total == null) {
+                return;
+            }
+            String name = FileFolders.OTHERS;
+            for (KeyListing.Row row : listing.rows()) {
+                name = FileFolders.topOf(FileFolders.text(row.key().bytes()));
+                if (names.contains(name) && !name.equals(FileFolders.OTHERS)) {
+                    counts.put(name, Count.of(row.count()));
+                }
+            }
+            if (listing.next() == null
+                    || (name.equals(FileFolders.OTHERS) && !listing.rows().isEmpty())) {
+                counts.put(
+                        FileFolders.OTHERS,
+                        counts.values().stream().reduce(Count.of(total), Count::minus));
+                names.forEach(absent -> counts.putIfAbsent(absent, new Count(0, total.certain())));
+                return;
+            }
+            address = address.next(listing.next());
+        }
+    }
+}

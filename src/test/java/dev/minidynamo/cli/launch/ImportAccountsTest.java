@@ -1,0 +1,206 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.server.TestNode;
+import dev.minidynamo.store.model.Cell;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * An import of a random file stores nothing and advises a command, or it gives exactly the records
+ * and accounts for each line. {@code -Dimport.seeds} sets the number of files.
+ */
+@Tag("slow")
+class ImportAccountsTest extends CommandLineFixture {
+
+    private static final int MAX_QUESTIONS = 4;
+    private static final Pattern WORD = Pattern.compile("(?:[^ ']|'[^']*')+");
+
+    private static TestNode node;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.withCarts();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void forget() {
+        node.replica.cells.clear();
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("import.seeds", 150));
+    }
+
+    private int runAnew(List<String> words) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        return run(words.toArray(String[]::new));
+    }
+
+    private List<String> command(String text, String... flags) throws IOException {
+        Path file = Files.writeString(folder.resolve("my file"), text);
+        return Stream.concat(
+                        Stream.of("import", "--url=" + node.port(), file.toString()),
+                        Stream.of(flags))
+                .toList();
+    }
+
+    /** Types what the messages advise until the import succeeds, and returns the last command. */
+    private List<String> follow(List<String> first, String file) {
+        List<String> words = first;
+        for (int questions = 0; runAnew(words) != 0; questions++) {
+            assertThat(stored()).as("stored before a question").isEmpty();
+            assertThat(err.toString()).as(file).contains("type: import ");
+            assertThat(questions).as("%s%n%s", file, err).isLessThan(MAX_QUESTIONS);
+            String advice = err.toString().strip().replaceFirst(".*type: ", "");
+            words =
+                    WORD.matcher(advice)
+                            .results()
+                            .map(word -> word.group().replace("'", ""))
+                            .toList();
+        }
+        return words;
+    }
+
+    private static Map<String, String> stored() {
+        Map<String, String> values = new TreeMap<>();
+        node.replica.cells.forEach((key, cell) ->
+                values.put(
+                        key.toString(),
+                        new String(((Cell.Live) cell).value(), StandardCharsets.UTF_8)));
+        return values;
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theAdviceLeadsToTheRecordsAndTheSummaryAddsUp(long seed) throws IOException {
+        RandomImportFile file = new RandomImportFile(seed);
+        List<String> words =
+                follow(
+                        file.keyIsGiven ? command(file.text, "--key=id") : command(file.text),
+                        file.text);
+        String said = file.text + "\n" + words + "\n" + out;
+
+        assertThat(stored()).as(said).isEqualTo(file.records);
+        List<String> summary = out.toString().lines().toList();
+        assertThat(summary.getLast())
+                .as(said)
+                .isEqualTo("keys stored: " + file.records.size() + ".");
+        assertThat(summary.size() > 1).as(said).isEqualTo(file.hasAdditions);
+        if (file.hasAdditions) {
+            assertThat(
+                            summary.stream()
+                                    .filter(line -> !line.contains("filled up"))
+                                    .mapToInt(line ->
+                                            Integer.parseInt(
+                                                    line.replaceFirst(".*?: (\\d+).*", "$1")))
+                                    .sum())
+                    .as(said)
+                    .isEqualTo(file.units);
+        }
+
+        runAnew(Stream.concat(words.stream(), Stream.of("--dry-run")).toList());
+        assertThat(out.toString().lines().filter(line -> line.contains("at line ")).toList())
+                .isEqualTo(summary.subList(0, summary.size() - 1));
+    }
+
+    @Test
+    void aPipeIsCheckedWholeBeforeAnyRowIsStored() {
+        String table =
+                "id,name\n"
+                        + IntStream.range(0, 30_000)
+                                .mapToObj("%d,some name\n"::formatted)
+                                .collect(Collectors.joining())
+                        + ",Total\n";
+        List<String> words =
+                List.of(
+                        "import",
+                        "--url=" + node.port(),
+                        "--key=id",
+                        "--token=hush",
+                        "--missing",
+                        "--only=2999");
+        System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
+        assertThat(runAnew(words)).isEqualTo(2);
+        assertThat(stored()).isEmpty();
+        assertThat(err.toString().strip())
+                .endsWith(
+                        "type: import --key=id --skip-invalid --url="
+                                + node.port()
+                                + " --missing --only=2999");
+
+        System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
+        assertThat(runAnew(Stream.concat(words.stream(), Stream.of("--skip-invalid")).toList()))
+                .isZero();
+        assertThat(stored()).hasSize(11);
+    }
+
+    @Test
+    void aRecordThatTheNodesWouldRefuseIsFoundBeforeAnyIsStored() throws IOException {
+        String table = "id,text\na,1\nb," + "x".repeat(1 << 20) + "\nc,3\n";
+        follow(command(table, "--key=id"), "a large record");
+        assertThat(stored()).containsOnlyKeys("a", "c");
+        assertThat(out.toString()).contains("invalid records that were skipped: 1, at line 3.");
+    }
+
+    @Test
+    void onlyTheChosenFoldersOfAnExportAreStoredAndRepeatedKeysCountOnce() throws IOException {
+        String export =
+                Stream.of("a/1", "b/1", "c/1", "a/1")
+                        .map("{\"key\":\"%s\",\"value\":\"v\"}\n"::formatted)
+                        .collect(Collectors.joining());
+        assertThat(runAnew(command(export, "--only=a/", "--only=c/"))).isZero();
+        assertThat(stored()).containsOnlyKeys("a/1", "c/1");
+        assertThat(out.toString().lines())
+                .containsExactly(
+                        "keys of other folders that were left out: 1, at line 2.",
+                        "records that were replaced by a later one with the same key: 1, at line 1,"
+                                + " with the key a/1.",
+                        "keys stored: 2.");
+        assertThat(runAnew(command(export, "--only="))).isEqualTo(2);
+    }
+
+    @Test
+    void theLinesOfAnExportAreStoredWhileItsPipeIsOpen() throws Exception {
+        PipedOutputStream producer = new PipedOutputStream();
+        System.setIn(new PipedInputStream(producer));
+        FutureTask<Integer> status = new FutureTask<>(() -> run("import", "--url=" + node.port()));
+        new Thread(status).start();
+        producer.write("{\"key\":\"a\",\"value\":\"1\"}\n".getBytes(StandardCharsets.UTF_8));
+        producer.flush();
+        await().until(() -> stored().containsKey("a"));
+        producer.close();
+        assertThat(status.get()).as("%s", err).isZero();
+    }
+}
