@@ -5,6 +5,7 @@ import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.store.model.Key;
 
 import picocli.CommandLine.Mixin;
 
@@ -18,6 +19,22 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
 
     static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns the key with this text. If there is none, and {@code list} prints a key that is not
+     * printable like this, returns that one.
+     */
+    final byte[] listedKey(String text) {
+        byte[] unprintable = TerminalText.unprintableKey(text);
+        if (unprintable == null) {
+            return utf8(text);
+        }
+        boolean absent =
+                utf8(text).length > Key.MAX_BYTES
+                        || send(KeyLine.get(utf8(text)), KeyQuery.NONE).status()
+                                == FailoverClient.NOT_FOUND;
+        return absent ? unprintable : utf8(text);
     }
 
     final ServerAnswer send(KeyLine line, KeyQuery query) {

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
@@ -13,6 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.Console;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,8 +27,11 @@ import java.util.stream.Stream;
         name = "delete",
         description =
                 "Deletes a key, and succeeds even if it does not exist. With --prefix or --all,"
-                        + " says how many keys it will delete, and asks.")
+                        + " shows which keys it will delete, and asks.")
 public final class DeleteCommand extends AbstractKeyCommand {
+
+    /** As many as fit into two lines of a terminal. */
+    private static final int MAX_NAMES_SHOWN = 6;
 
     @Option(
             names = "--w",
@@ -54,13 +62,18 @@ public final class DeleteCommand extends AbstractKeyCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "The key.")
     private @Nullable String key;
 
+    /** The numbers of keys in the first folders. A key outside of folders stands for itself. */
+    private final Map<String, Long> firstNames = new LinkedHashMap<>();
+
+    private long counted;
+
     @Override
     int run() {
         if (Stream.of(key != null, prefix != null, all).filter(given -> given).count() != 1) {
             throw new CommandException("delete needs one of KEY, --prefix=TEXT and --all.");
         }
         if (key != null) {
-            KeyLine delete = KeyLine.delete(utf8(key)).replacing(context);
+            KeyLine delete = KeyLine.delete(listedKey(key)).replacing(context);
             return reportWrite(send(delete, KeyQuery.NONE.w(w)), "deleted");
         }
         if (context != null) {
@@ -77,7 +90,13 @@ public final class DeleteCommand extends AbstractKeyCommand {
         KeyDeletion deletion = new KeyDeletion(nodes, mode.addTo(KeyQuery.NONE.w(w)));
         try (ProgressLine progress = progressLine()) {
             KeyDeletion.Count count =
-                    deletion.count(utf8(beginning), keys -> progress.keys(keys, "counted"));
+                    deletion.count(
+                            utf8(beginning),
+                            page -> {
+                                page.forEach(
+                                        entry -> note(entry.keyBytes(), utf8(beginning).length));
+                                progress.keys(counted, "counted");
+                            });
             progress.clear();
             if (count.keys() > 0 && !yes && !confirm(count.keys(), beginning)) {
                 throw new CommandException(FAILED, "nothing was deleted.");
@@ -105,19 +124,50 @@ public final class DeleteCommand extends AbstractKeyCommand {
         }
     }
 
+    private void note(byte[] found, int prefixLength) {
+        counted++;
+        int end = prefixLength;
+        while (end < found.length - 1 && found[end] != '/' && found[end] != ':') {
+            end++;
+        }
+        String name = TerminalText.ofKey(Arrays.copyOf(found, Math.min(end + 1, found.length)));
+        if (firstNames.size() < MAX_NAMES_SHOWN || firstNames.containsKey(name)) {
+            firstNames.merge(name, 1L, Long::sum);
+        }
+    }
+
+    /** Returns a text such as "shop/ (2 keys), shopping/ (1 key), and 7 more". */
+    private String whatWasFound() {
+        List<String> parts = new ArrayList<>();
+        firstNames.forEach((name, keys) ->
+                parts.add(
+                        ValueTextDecoder.truncate(name, 100)
+                                + (name.matches(".*[/:]") ? " (" + keys(keys) + ")" : "")));
+        long others = counted - firstNames.values().stream().mapToLong(Long::longValue).sum();
+        return String.join(", ", parts) + (others == 0 ? "" : ", and " + others + " more");
+    }
+
+    private static String keys(long count) {
+        return count == 1 ? "1 key" : count + " keys";
+    }
+
     @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again if there is no terminal
-    private static boolean confirm(long keys, String beginning) {
+    private boolean confirm(long keys, String beginning) {
         String which =
-                (keys == 1 ? "1 key" : keys + " keys")
+                keys(keys)
                         + (beginning.isEmpty()
                                 ? ""
                                 : " with the prefix \"" + TerminalText.escape(beginning) + "\"");
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new CommandException(
-                    "this would delete " + which + ". There is no terminal to ask, so add --yes.");
+                    "this would delete "
+                            + which
+                            + ": "
+                            + whatWasFound()
+                            + ". There is no terminal to ask, so add --yes.");
         }
-        String answer = console.readLine("Delete %s? [y/N] ", which);
+        String answer = console.readLine("Found %s.%nDelete %s? [y/N] ", whatWasFound(), which);
         return answer != null && answer.strip().matches("(?i)y|yes");
     }
 }

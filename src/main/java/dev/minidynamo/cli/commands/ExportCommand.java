@@ -1,40 +1,34 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.server.config.CommandException;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 
 /** {@code export}: writes every key and its value as a line of JSON. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description =
                 "Writes all keys and values, one line of JSON per key. The command import reads"
                         + " this format. An export that breaks off ends with INCOMPLETE. With"
                         + " --data-dir, it reads folders instead of a cluster.")
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends AbstractClientCommand {
 
     private static final int KEYS_PER_PROGRESS = 1000;
 
@@ -69,11 +63,9 @@ public final class ExportCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FILE",
             description =
-                    "The file to write. It gets this name only when it is complete (default: the"
-                            + " standard output).")
+                    "The file to write, gzipped if its name ends with .gz. It gets this name only"
+                            + " when it is complete (default: the standard output).")
     private String file = "-";
-
-    @Spec private @Nullable CommandSpec spec;
 
     private long written;
 
@@ -81,7 +73,7 @@ public final class ExportCommand implements Callable<Integer> {
     private final List<String> remarks = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    int run() {
         checkOptions();
         boolean toFile = !file.equals("-");
         boolean showsProgress =
@@ -98,8 +90,6 @@ public final class ExportCommand implements Callable<Integer> {
                 exportFolders(out, progress, toFile);
             }
             out.complete();
-        } catch (ClientException failure) {
-            throw AbstractClientCommand.toCommandException(failure);
         } catch (UncheckedIOException e) {
             return notWritten(Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
@@ -107,23 +97,35 @@ public final class ExportCommand implements Callable<Integer> {
         } finally {
             remarks.forEach(this::printError);
         }
+        if (toFile) {
+            json(Map.of("exported", written));
+        }
         // A terminal mixes both outputs, and "docker exec -it" may send them to one file.
         if (toFile || !ProgressLine.isTerminal()) {
             printError("keys exported: " + written + ".");
         }
-        return AbstractClientCommand.OK;
+        return OK;
     }
 
     private void checkOptions() {
+        if (file.isEmpty() || file.endsWith("/") || file.endsWith(File.separator)) {
+            throw new CommandException(
+                    "\"" + file + "\" is not the name of a file. To choose keys, use --prefix.");
+        }
+        if (file.matches("(?i).*\\.(zip|bz2|xz|zst|7z|tgz|tar|tar\\.gz)")) {
+            throw new CommandException(
+                    file
+                            + " would not be what its name says. An export is plain text, or"
+                            + " gzipped if the name ends with .gz.");
+        }
         if (partial && folders.isEmpty()) {
             throw new CommandException("--partial needs --data-dir.");
         }
         if (folders.contains(Path.of(""))) {
             throw new CommandException("--data-dir is empty; it must name a folder.");
         }
-        ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
         for (String option : List.of("--url", "--timeout", "--token", "--mode")) {
-            if (!folders.isEmpty() && given.hasMatchedOption(option)) {
+            if (!folders.isEmpty() && isGiven(option)) {
                 throw new CommandException("--data-dir asks no node, so leave out " + option + ".");
             }
         }
@@ -143,20 +145,13 @@ public final class ExportCommand implements Callable<Integer> {
             remarks.addAll(gaps);
             if (!gaps.isEmpty() && !partial) {
                 throw new CommandException(
-                        AbstractClientCommand.FAILED,
+                        FAILED,
                         "the export is incomplete. To accept what can be read, add --partial.");
             }
             if (!gaps.isEmpty()) {
                 remarks.add("the export is partial.");
             }
         }
-    }
-
-    private void printError(String sentence) {
-        Objects.requireNonNull(spec)
-                .commandLine()
-                .getErr()
-                .println("mini-dynamo: " + TerminalText.escape(sentence));
     }
 
     private void write(KeyLine line, ExportOutput out, ProgressLine progress) {
@@ -178,7 +173,6 @@ public final class ExportCommand implements Callable<Integer> {
                 failure instanceof NoSuchFileException
                         ? "its folder does not exist"
                         : CommandException.cause(failure);
-        throw new CommandException(
-                AbstractClientCommand.FAILED, file + " cannot be written: " + why + ".");
+        throw new CommandException(FAILED, file + " cannot be written: " + why + ".");
     }
 }

@@ -12,13 +12,17 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * Where an export is written. Unless {@link #complete} is called, the result does not look
@@ -32,8 +36,14 @@ final class ExportOutput implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** As in Linux. */
+    private static final int MAX_LINKS = 40;
+
+    private static final Pattern DESCRIPTOR =
+            Pattern.compile("/dev/std(out|err)|/(dev|proc/\\w+)/fd/\\d+");
+
     /** A file that is written under another name. */
-    private record Draft(FileChannel channel, Path path, Path target) {}
+    private record Draft(Path path, Path target) {}
 
     private final OutputStream out;
     private final @Nullable Draft draft;
@@ -57,12 +67,31 @@ final class ExportOutput implements AutoCloseable {
     }
 
     static ExportOutput ofFile(Path given) throws IOException {
-        if (Files.exists(given) && !Files.isRegularFile(given)) { // a pipe or a device
+        // /dev/stdout can lead to a file to which the shell appends.
+        boolean descriptor = DESCRIPTOR.matcher(given.toAbsolutePath().toString()).matches();
+        if (descriptor
+                || (Files.exists(given) && !Files.isRegularFile(given))) { // a pipe or a device
             return new ExportOutput(
-                    new BufferedOutputStream(Files.newOutputStream(given), BUFFER_BYTES), null);
+                    packed(
+                            Files.newOutputStream(
+                                    given, StandardOpenOption.WRITE, StandardOpenOption.APPEND),
+                            given),
+                    null);
         }
-        Path target = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
-        Path path = Path.of(target + "." + ProcessHandle.current().pid() + ".incomplete");
+        Path target = given.toAbsolutePath();
+        for (int links = 0; Files.isSymbolicLink(target); links++) {
+            if (links == MAX_LINKS) {
+                throw new IOException("its links form a loop");
+            }
+            target = target.resolveSibling(Files.readSymbolicLink(target));
+        }
+        if (Files.exists(target) && !Files.isWritable(target)) {
+            throw new AccessDeniedException(given.toString());
+        }
+        // The target's name may be as long as a name can be.
+        String name = String.valueOf(target.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
+        Path path =
+                target.resolveSibling(name + "." + ProcessHandle.current().pid() + ".incomplete");
         FileChannel channel =
                 FileChannel.open(
                         path,
@@ -74,8 +103,13 @@ final class ExportOutput implements AutoCloseable {
             Files.setPosixFilePermissions(path, Files.getPosixFilePermissions(target));
         }
         return new ExportOutput(
-                new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES),
-                new Draft(channel, path, target));
+                packed(Channels.newOutputStream(channel), given), new Draft(path, target));
+    }
+
+    private static OutputStream packed(OutputStream file, Path name) throws IOException {
+        boolean gzip = name.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
+        return new BufferedOutputStream(
+                gzip ? new GZIPOutputStream(file, BUFFER_BYTES) : file, BUFFER_BYTES);
     }
 
     void write(KeyLine line) throws IOException {
@@ -97,9 +131,11 @@ final class ExportOutput implements AutoCloseable {
                 throw new IOException("the process is ending");
             }
             out.flush();
+            out.close(); // also writes the end of gzip
             if (draft != null) {
-                draft.channel.force(true);
-                out.close();
+                try (FileChannel written = FileChannel.open(draft.path, StandardOpenOption.WRITE)) {
+                    written.force(true);
+                }
                 Files.move(draft.path, draft.target, StandardCopyOption.ATOMIC_MOVE);
                 syncFolderOf(draft.target);
             }

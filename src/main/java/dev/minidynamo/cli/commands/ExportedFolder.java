@@ -21,25 +21,48 @@ record ExportedFolder(Path path, OfflineFolder contents) {
     /**
      * Opens the given folders, each of them once. A folder that contains the folders of nodes, such
      * as {@code data}, stands for all of these. Throws a {@link CommandException} if a folder is
-     * missing, in use, or of another kind.
+     * missing, in use, of another kind, or of another cluster than the others.
+     *
+     * @param leftOut gets the folders within the given ones that are not read
      */
-    static List<ExportedFolder> open(List<Path> given) {
+    static List<ExportedFolder> open(List<Path> given, List<Path> leftOut) {
+        Map<String, Path> byCluster = new LinkedHashMap<>();
         Map<Path, ExportedFolder> byRealPath = new LinkedHashMap<>();
         for (Path one : given) {
             try {
-                for (Path path : find(one)) {
+                for (Path path : find(one, leftOut)) {
                     requireUnused(path);
                     OfflineFolder contents = OfflineFolder.open(new ReadOnlyFileDisk(path));
                     byRealPath.putIfAbsent(path.toRealPath(), new ExportedFolder(path, contents));
+                    String cluster = contents.cluster();
+                    if (cluster != null) {
+                        byCluster.putIfAbsent(cluster, path);
+                    }
                 }
             } catch (IOException e) {
                 throw unreadable(one, e);
             }
         }
+        if (byCluster.size() > 1) {
+            List<String> each = new ArrayList<>();
+            byCluster.forEach(
+                    (cluster, path) -> each.add(path + " is of the cluster \"" + cluster + "\""));
+            throw new CommandException(
+                    "the folders do not belong together: "
+                            + String.join(", and ", each)
+                            + ". Export the folders of each cluster by themselves.");
+        }
+        leftOut.removeIf(other ->
+                byRealPath.values().stream()
+                        .anyMatch(read ->
+                                read.path
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .startsWith(other.toAbsolutePath().normalize())));
         return List.copyOf(byRealPath.values());
     }
 
-    private static List<Path> find(Path given) throws IOException {
+    private static List<Path> find(Path given, List<Path> leftOut) throws IOException {
         if (!Files.isDirectory(given.toRealPath())) {
             throw new FileAlreadyExistsException(given.toString());
         }
@@ -49,10 +72,10 @@ record ExportedFolder(Path path, OfflineFolder contents) {
         }
         List<Path> inside = new ArrayList<>();
         for (String name : disk.list("")) {
+            Path path = given.resolve(name);
             // Only root may read the folder lost+found of a volume.
-            if (!name.equals("lost+found")
-                    && OfflineFolder.isOfANode(new ReadOnlyFileDisk(given.resolve(name)))) {
-                inside.add(given.resolve(name));
+            if (!name.equals("lost+found") && Files.isDirectory(path)) {
+                (OfflineFolder.isOfANode(new ReadOnlyFileDisk(path)) ? inside : leftOut).add(path);
             }
         }
         if (inside.isEmpty()) {

@@ -36,6 +36,7 @@ final class FolderExport implements AutoCloseable {
 
     private final List<Path> given;
     private final List<ExportedFolder> folders;
+    private final List<Path> leftOut = new ArrayList<>();
     private final OfflineFolderReader reader;
     private final long nowMillis = System.currentTimeMillis();
 
@@ -52,7 +53,7 @@ final class FolderExport implements AutoCloseable {
      */
     FolderExport(List<Path> given, byte[] prefix, LongConsumer progress) {
         this.given = given;
-        this.folders = ExportedFolder.open(given);
+        this.folders = ExportedFolder.open(given, leftOut);
         long heap = Runtime.getRuntime().maxMemory();
         long keyBytes =
                 Math.max(MIN_BYTES_FOR_KEYS, (heap - MAX_BYTES_BESIDE_KEYS) / SHARES_OF_HEAP);
@@ -157,6 +158,12 @@ final class FolderExport implements AutoCloseable {
         if (!given.containsAll(read)) {
             notes.add("folders read: " + join(read) + ".");
         }
+        if (!leftOut.isEmpty()) {
+            notes.add(
+                    "folders left out, because they are not a node's own: "
+                            + join(leftOut)
+                            + ". To read those within them, add a --data-dir for each.");
+        }
         Membership ring = newestRing();
         int fewest = Arrays.stream(copies()).min().orElse(0);
         if (ring != null && fewest > 0 && fewest + ring.config().w() <= ring.config().n()) {
@@ -166,7 +173,7 @@ final class FolderExport implements AutoCloseable {
         }
         if (onlySetAside > 0) {
             notes.add(
-                    "keys whose value was set aside: "
+                    "keys whose value comes only from set-aside: "
                             + onlySetAside
                             + ". Clients may have deleted them on purpose.");
         }

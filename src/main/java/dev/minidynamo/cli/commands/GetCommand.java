@@ -38,7 +38,7 @@ public final class GetCommand extends AbstractKeyCommand {
 
     @Override
     int run() throws IOException {
-        ServerAnswer response = send(KeyLine.get(utf8(key)), KeyQuery.NONE.r(r));
+        ServerAnswer response = send(KeyLine.get(listedKey(key)), KeyQuery.NONE.r(r));
         if (response.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {

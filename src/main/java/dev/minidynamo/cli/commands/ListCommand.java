@@ -1,7 +1,6 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyPage;
-import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyLister;
 
@@ -17,16 +16,14 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /** {@code list}: prints the keys that begin with a prefix. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description =
-                "Prints keys in order, one on each line. Bytes that are not printable text, and"
-                        + " backslashes, appear as \\xHH.")
-public final class ListCommand implements Callable<Integer> {
+                "Prints keys in order, one on each line; with --json, also their versions and"
+                        + " sizes. In a key that is not printable text, bytes appear as \\xHH.")
+public final class ListCommand extends AbstractClientCommand {
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
     @Mixin private final ClientOptions.Mode mode = new ClientOptions.Mode();
@@ -44,15 +41,10 @@ public final class ListCommand implements Callable<Integer> {
             description = "The number of replicas that must answer.")
     private @Nullable String r;
 
-    @Option(
-            names = "--json",
-            description = "Print a line of JSON for each key, with its version and size.")
-    private boolean json;
-
     private long listed;
 
     @Override
-    public Integer call() {
+    int run() {
         Writer out = new OutputStreamWriter(StandardOutput.open(), StandardCharsets.UTF_8);
         try (ProgressLine progress = new ProgressLine(ProgressLine.fitsBesideOutput())) {
             new KeyLister(client.patientClient(), mode.addTo(KeyQuery.NONE.r(r)))
@@ -63,9 +55,7 @@ public final class ListCommand implements Callable<Integer> {
                                 print(page, out);
                                 progress.keys(listed += page.size(), "listed");
                             });
-            return AbstractClientCommand.OK;
-        } catch (ClientException failure) {
-            throw AbstractClientCommand.toCommandException(failure);
+            return OK;
         } catch (UncheckedIOException e) {
             return StandardOutput.statusAfterError();
         }
@@ -76,10 +66,8 @@ public final class ListCommand implements Callable<Integer> {
             for (KeyPage.Entry entry : page) {
                 out.write(
                         json
-                                ? TerminalText.escapeJson(
-                                        AbstractClientCommand.jsonWriter()
-                                                .writeValueAsString(entry))
-                                : TerminalText.escape(entry.key()));
+                                ? TerminalText.escapeJson(jsonWriter().writeValueAsString(entry))
+                                : TerminalText.ofKey(entry.keyBytes()));
                 out.write(System.lineSeparator());
             }
             out.flush();

@@ -1,5 +1,10 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,11 +19,34 @@ public final class TerminalText {
     /** The control characters that JSON allows in a string. */
     private static final Pattern CONTROL_IN_JSON = Pattern.compile("[\\x7F-\\x9F]");
 
+    private static final Pattern BYTE = Pattern.compile("\\\\x([0-9a-f]{2})");
+
     private TerminalText() {}
 
     /** Returns one line, in which each control character is written like {@code \x1b}. */
     public static String escape(String text) {
         return replace(CONTROL, text, "\\x%02x");
+    }
+
+    /** Returns a key as it is, or with bytes such as {@code \x1b} if it is not printable text. */
+    static String ofKey(byte[] key) {
+        String text = new String(key, StandardCharsets.UTF_8);
+        return text.chars().anyMatch(c -> Character.isISOControl(c) || c == 0xFFFD)
+                ? Key.of(key).toString()
+                : text;
+    }
+
+    /** Returns the key that is not printable, and that {@link #ofKey} prints like this; or null. */
+    static byte @Nullable [] unprintableKey(String shown) {
+        String bytes =
+                BYTE.matcher(shown)
+                        .replaceAll(found ->
+                                Matcher.quoteReplacement(
+                                        Character.toString(Integer.parseInt(found.group(1), 16))));
+        byte[] key = bytes.getBytes(StandardCharsets.ISO_8859_1);
+        return !bytes.equals(shown) && key.length <= Key.MAX_BYTES && ofKey(key).equals(shown)
+                ? key
+                : null;
     }
 
     /** Returns the same JSON document without control characters in its strings. */

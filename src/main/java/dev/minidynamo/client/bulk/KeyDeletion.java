@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -43,14 +44,14 @@ public final class KeyDeletion {
         this.sender = new BatchSender(client, query);
     }
 
-    /** Counts the keys; {@code progress} gets the number so far. */
-    public Count count(byte[] prefix, LongConsumer progress) {
+    /** Counts the keys, and passes each page of them to {@code pages}. */
+    public Count count(byte[] prefix, Consumer<List<KeyPage.Entry>> pages) {
         LongSummaryStatistics written = new LongSummaryStatistics();
         lister.forEachPage(
                 prefix,
                 page -> {
                     page.forEach(entry -> written.accept(entry.writtenAtMillis()));
-                    progress.accept(written.getCount());
+                    pages.accept(page);
                 });
         return new Count(written.getCount(), Math.max(0, written.getMax()));
     }

@@ -42,11 +42,13 @@ public class KeyController {
     /** Throws a {@link ProblemException} if {@code /kv} lacks a method. Its case counts. */
     public static void checkMethod(String method, String path, @Nullable String query) {
         if (!METHODS.contains(method) && !isBatch(method, path, query)) {
-            throw new ProblemException(
-                            405,
-                            "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
-                                    .formatted(ProblemException.excerpt(method)))
-                    .header("Allow", allowed(path, query));
+            String why =
+                    method.equals("POST")
+                            ? "POST is only for a batch, whose path is /kv, without a slash or a"
+                                    + " key after it; to store one value, use PUT"
+                            : "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
+                                    .formatted(ProblemException.excerpt(method));
+            throw new ProblemException(405, why).header("Allow", allowed(path, query));
         }
     }
 

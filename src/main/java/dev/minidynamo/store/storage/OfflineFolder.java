@@ -161,6 +161,18 @@ public final class OfflineFolder {
         return behind;
     }
 
+    /**
+     * Returns the name of the node's cluster as {@code node.json} has it; null if it is not known.
+     */
+    public @Nullable String cluster() throws IOException {
+        NodeIdentityFile identity = NodeIdentityFile.read(disk);
+        Membership ring = ring();
+        if (identity == null && ring != null) {
+            identity = NodeIdentityFile.of(ring.config().cluster(), "", 0);
+        }
+        return identity == null ? null : identity.cluster();
+    }
+
     /** Returns the last ring of the node; null if the folder does not have it. */
     public @Nullable Membership ring() {
         return new RingFile(disk).read();

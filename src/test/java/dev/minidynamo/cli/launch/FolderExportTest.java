@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /** {@code export --data-dir}, on the folders that a simulated cluster of five nodes has left. */
 class FolderExportTest extends CommandLineFixture {
@@ -146,7 +147,7 @@ class FolderExportTest extends CommandLineFixture {
         assertThat(lines()).isEqualTo(CART + HINTED + KEPT + LOST);
         assertThat(err.toString())
                 .contains("folders read: " + data.resolve("n1") + ", ")
-                .contains("keys whose value was set aside: 1.")
+                .contains("keys whose value comes only from set-aside: 1.")
                 .contains("a later delete, or write of a cart, hides: 2.")
                 .doesNotContain("copies");
 
@@ -249,5 +250,35 @@ class FolderExportTest extends CommandLineFixture {
 
         assertThat(export("--partial")).isEqualTo(2);
         assertOneSentence("--partial needs --data-dir.");
+    }
+
+    @Test
+    void aFolderThatIsNotReadIsNamed() throws IOException {
+        Files.move(
+                data.resolve("n5"),
+                Files.createDirectory(data.resolve("former-nodes")).resolve("n5"));
+        assertThat(export(dir(""))).isZero();
+        assertThat(err.toString()).contains("folders left out", data.resolve("former-nodes") + ".");
+        assertThat(export(dir(""), dir("former-nodes"))).isZero();
+        assertThat(err.toString()).doesNotContain("left out");
+    }
+
+    /** A backup has no node.json, so its ring names the cluster. */
+    @Test
+    void theFoldersOfTwoClustersAreRefused() throws IOException {
+        String identity =
+                "{\"format\":1,\"cluster\":\"trial\",\"id\":\"n2\",\"incarnation\":\"00000001\"";
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes(identity));
+        Files.writeString(
+                data.resolve("n2/node.json"),
+                identity + ",\"checksum\":\"%08x\"}\n".formatted(checksum.getValue()));
+        Files.delete(data.resolve("n1/node.json"));
+        assertThat(export(dir(""), "--partial")).isEqualTo(2);
+        assertThat(lines()).isEqualTo(INCOMPLETE);
+        assertThat(err.toString())
+                .contains(
+                        "do not belong together: " + data.resolve("n1"),
+                        data.resolve("n2") + " is of the cluster \"trial\"");
     }
 }
