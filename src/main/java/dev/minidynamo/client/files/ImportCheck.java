@@ -29,9 +29,7 @@ public record ImportCheck(long entries, long keys, long repeated, List<String> s
     /** Gets each entry that would be stored. It can end the check by throwing an exception. */
     public interface Visitor {
 
-        /**
-         * @param isNew whether no earlier entry has the same key
-         */
+        /** {@code isNew} says whether no earlier entry has the same key. */
         void visit(KeyLine entry, int line, boolean isNew);
     }
 

@@ -212,7 +212,7 @@ public class PageImport {
         all.forEach((name, contents) -> {
             String id = FileFolders.idOf(name);
             boolean isChosen =
-                    form.folders() == null || all.size() == 1
+                    (form.folders() == null || all.size() == 1)
                             ? file.within().isEmpty() || name.equals(file.within())
                             : form.folders().contains(id);
             folders.add(

@@ -13,9 +13,7 @@ public class StoreFolderCounts {
     /** Each page is a pass over the index of each node. */
     private static final int MAX_PAGES = 4;
 
-    /**
-     * @param certain whether the nodes agree, and are enough for a read
-     */
+    /** A count is {@code certain} if the nodes agree, and are enough for a read. */
     public record Count(long keys, boolean certain) {
 
         static Count of(KeyCount count) {
