@@ -188,7 +188,8 @@ public final class FolderHistoryCheck {
                 + names(doubting)
                 + " started from an old backup, make a copy of the folder there, and then delete"
                 + " its node.json and kv/horizon. Stop a node before you change its folder. The"
-                + " command export --data-dir reads a folder that no node uses.";
+                + " command export --data-dir reads a folder that no node uses. See"
+                + " docs/emergencies.md.";
     }
 
     private static String names(List<NodeId> nodes) {

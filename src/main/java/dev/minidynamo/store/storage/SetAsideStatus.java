@@ -24,8 +24,8 @@ public record SetAsideStatus(long values, String folder) {
     public String notice() {
         return values
                 + (values == 1 ? " old value is" : " old values are")
-                + " set aside, because a peer has reported deletes that this node had missed. If"
-                + " keys are missing, look for them with: "
+                + " set aside, because a peer has reported deletes that this node had missed (see"
+                + " docs/emergencies.md). If keys are missing, look for them with: "
                 + command();
     }
 }

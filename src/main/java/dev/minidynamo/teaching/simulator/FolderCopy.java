@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /** Files that an operator has copied from the data folder of a node, by their paths. */
 public record FolderCopy(Map<String, byte[]> files) {
 
-    /** The files of a backup besides the segments of the log; see {@code docs/operating.md}. */
+    /** The files of a backup besides the segments of the log; see {@code docs/emergencies.md}. */
     private static final List<String> BACKED_UP =
             List.of("clock", "ring", "earlier", "kv/manifest", "kv/complete");
 

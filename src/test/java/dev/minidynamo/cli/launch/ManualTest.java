@@ -32,7 +32,13 @@ class ManualTest {
     @Test
     void everyCommandExists() throws IOException {
         int commands = 0;
-        for (String page : List.of("cli.md", "operating.md", "benchmarks.md", "../README.md")) {
+        for (String page :
+                List.of(
+                        "cli.md",
+                        "operating.md",
+                        "emergencies.md",
+                        "benchmarks.md",
+                        "../README.md")) {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments =
                         CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));

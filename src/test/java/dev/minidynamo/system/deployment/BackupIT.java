@@ -72,6 +72,29 @@ class BackupIT {
     }
 
     @Test
+    void theThreeRecipesReplaceANodesDataAndGetKeysBack() throws Exception {
+        try (RealCluster cluster = RealCluster.of(3).start()) {
+            cluster.put("n1", "user/ann?w=3", "saved");
+            cluster.put("n1", "other?w=3", "saved");
+            FolderCommands.typeBlock(cluster, "save");
+
+            cluster.kill("n2");
+            ManualCommands.type(cluster.folder(), "mv data/n2 n2.old");
+            cluster.restart("n2");
+            cluster.await(
+                    "n2 has caught up",
+                    () -> cluster.json("n2", "/debug/ae").path("synchronised").asBoolean());
+            assertThat(cluster.ownCopy("n2", "user/ann")).isEqualTo("saved");
+
+            cluster.send("DELETE", cluster.url("n1") + "/kv/user/ann", null);
+            cluster.put("n1", "other", "newer");
+            FolderCommands.typeBlock(cluster, "get-back");
+            assertThat(cluster.get("n2", "user/ann")).isEqualTo("saved");
+            assertThat(cluster.get("n2", "other")).isEqualTo("newer");
+        }
+    }
+
+    @Test
     void someKeysAreRestoredWithoutASecondCluster() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).start()) {
             List.of("user/1", "other").forEach(key -> cluster.put("n1", key + "?w=3", "good"));

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code docs/operating.md} and {@code deploy/README.md} tell an operator to type. */
+/** What the manual tells an operator to type. */
 public final class ManualCommands {
 
     private ManualCommands() {}
@@ -23,6 +23,7 @@ public final class ManualCommands {
                 Pattern.compile("(?s)```" + mark + "\n(.*?)```")
                         .matcher(
                                 Files.readString(Path.of("docs/operating.md"))
+                                        + Files.readString(Path.of("docs/emergencies.md"))
                                         + Files.readString(Path.of("deploy/README.md")));
         assertThat(block.find()).as(mark).isTrue();
         return block.group(1);
