@@ -101,10 +101,14 @@ final class ListOperation {
         memory.release();
         if (memory.isNodeFull()) {
             fail(BytesInFlight.OVERLOADED, 0);
-            return;
+        } else {
+            ask(List.of());
         }
+    }
+
+    private void ask(List<Reply.Page> earlierPages) {
         List<NodeId> up = ring.nodes().stream().filter(failureDetector::isUp).toList();
-        ListRound asking = new ListRound(ring, options, up);
+        ListRound asking = new ListRound(ring, options, up, earlierPages);
         round = asking;
         ringFingerprint = ring.fingerprint();
         Request progress = new Request.ShareRing(ring.members());
@@ -181,8 +185,12 @@ final class ListOperation {
                             "too few replicas of a partition have all their data and list it",
                             asking.answered());
             case REACHED -> {
-                round = null;
-                new Reads(asking.merge(request.limit())).start();
+                if (asking.needsSecondRound()) {
+                    ask(asking.pages());
+                } else {
+                    round = null;
+                    new Reads(asking.merge(request.limit())).start();
+                }
             }
         }
     }

@@ -25,6 +25,10 @@ import java.util.function.Predicate;
  * While the ring changes, there may be too few such owners. Then all members have to answer,
  * because a read can find only what one of them has.
  *
+ * <p>In this case they answer twice, because keys move meanwhile. Example: n1 lists its keys, n3
+ * hands k over to n1 and drops it, and then n3 lists its keys. Neither page has k. But a node drops
+ * a copy only when the owners have it, so k is on every page that n1 begins after that of n3.
+ *
  * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
  * at the smallest key at which a node stopped. Example: n1 returns the keys from a to f and has
  * more, and n2 returns the keys from a to k. The page ends at f.
@@ -34,8 +38,8 @@ final class ListRound {
     /**
      * A key for which some node has a value.
      *
-     * @param agreeing one of the owners if at least R of them have answered, all with this entry;
-     *     otherwise null
+     * @param agreeing one of the owners if all that have answered have this entry, and at least R
+     *     of them have all their data; otherwise null
      */
     record Candidate(PageEntry entry, @Nullable NodeId agreeing) {}
 
@@ -50,10 +54,18 @@ final class ListRound {
     /** The nodes with a page that had all their data before they began it. */
     private final Set<NodeId> complete = new TreeSet<>();
 
-    ListRound(Ring ring, OperationOptions options, List<NodeId> asked) {
+    /** The pages of the first round if this is the second one; otherwise empty. */
+    private final List<Reply.Page> earlierPages;
+
+    ListRound(
+            Ring ring,
+            OperationOptions options,
+            List<NodeId> asked,
+            List<Reply.Page> earlierPages) {
         this.ring = ring;
         this.options = options;
         this.open = new TreeSet<>(asked);
+        this.earlierPages = earlierPages;
     }
 
     void onPage(NodeId from, Reply.Page page, boolean hasAllData) {
@@ -78,6 +90,15 @@ final class ListRound {
         return allMayAnswer || mayCount >= options.quorum()
                 ? VoteCount.State.PENDING
                 : VoteCount.State.IMPOSSIBLE;
+    }
+
+    /** Whether all members have to answer once more, now that this round has its answers. */
+    boolean needsSecondRound() {
+        return earlierPages.isEmpty() && answered() < options.quorum();
+    }
+
+    List<Reply.Page> pages() {
+        return List.copyOf(pages.values());
     }
 
     /** Returns the number of answers that count, for the partition with the fewest. */
@@ -109,6 +130,7 @@ final class ListRound {
     Candidates merge(int limit) {
         List<Cursor> cursors = new ArrayList<>();
         pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
+        earlierPages.forEach(page -> cursors.add(new Cursor(null, page)));
         List<Candidate> keys = new ArrayList<>();
         while (true) {
             PageEntry first = smallest(cursors);
@@ -140,31 +162,33 @@ final class ListRound {
         PageEntry any = null;
         PageEntry ofOwners = null;
         NodeId owner = null;
-        int owners = 0;
-        int alike = 0;
+        int completeOwners = 0;
+        boolean alike = true;
         for (Cursor cursor : cursors) {
             PageEntry entry = cursor.take(key);
             any = entry == null ? any : entry;
-            if (nodes.isOwner(cursor.node)) {
+            if (cursor.node != null && nodes.isOwner(cursor.node)) {
                 ofOwners = ofOwners == null ? entry : ofOwners;
                 owner = cursor.node;
-                owners++;
-                alike += entry != null && entry.equals(ofOwners) ? 1 : 0;
+                completeOwners += complete.contains(owner) ? 1 : 0;
+                alike &= entry != null && entry.equals(ofOwners);
             }
         }
         return new Candidate(
                 Objects.requireNonNull(ofOwners == null ? any : ofOwners),
-                alike == owners && owners >= options.quorum() ? owner : null);
+                alike && completeOwners >= options.quorum() ? owner : null);
     }
 
     /** A position in the page of one node. */
     private static final class Cursor {
 
-        private final NodeId node;
+        /** Null for a page of the first round, which only adds candidates. */
+        private final @Nullable NodeId node;
+
         private final Reply.Page page;
         private int next;
 
-        Cursor(NodeId node, Reply.Page page) {
+        Cursor(@Nullable NodeId node, Reply.Page page) {
             this.node = node;
             this.page = page;
         }

@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
  */
 public final class ListChecker {
 
-    /** A page may start again within one timeout, and then has four steps of one timeout each. */
-    private static final long MAX_MILLIS = 5 * ClientHistoryChecker.MAX_MILLIS;
+    /** A page may start again within one timeout, and then has six steps of one timeout each. */
+    private static final long MAX_MILLIS = 7 * ClientHistoryChecker.MAX_MILLIS;
 
     private final SimCluster cluster;
     private final InvariantMonitor monitor;
@@ -91,7 +91,7 @@ public final class ListChecker {
     long bytesUnderWay(SimNode node) {
         long ofAPage =
                 cluster.keys.size()
-                        * (cluster.nodes.size() * 110L + 2 * ResourceBoundsChecker.VALUE_BYTES);
+                        * (cluster.nodes.size() * 2 * 110L + 2 * ResourceBoundsChecker.VALUE_BYTES);
         return ofAPage * open.stream().filter(page -> page.listing.node() == node.index).count();
     }
 

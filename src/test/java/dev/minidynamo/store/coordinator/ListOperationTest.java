@@ -116,11 +116,17 @@ class ListOperationTest {
     }
 
     @Test
-    void theAnswersOfAllMembersSufficeWhileAllOfThemCopy() {
+    void whileAllMembersCopyEachListsTwiceAndReadsDecide() {
         fixture.list(10);
-        for (int node = 0; node < 3; node++) {
-            fixture.lists(node, 1, page(false, "a"));
+        for (String key : List.of("a", "b")) {
+            for (int node = 0; node < 3; node++) {
+                fixture.lists(node, 1, page(false, key, "c"));
+            }
         }
-        assertThat(listed()).containsExactly("a");
+        fixture.silence();
+        read("a", VALUE, VALUE);
+        read("b", VALUE, VALUE);
+        read("c", VALUE, DELETED);
+        assertThat(listed()).containsExactly("a", "b");
     }
 }
