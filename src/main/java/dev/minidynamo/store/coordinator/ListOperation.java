@@ -100,7 +100,7 @@ final class ListOperation {
     void start() {
         memory.release();
         if (memory.isNodeFull()) {
-            fail(BytesInFlight.OVERLOADED, 0);
+            fail("this node is " + BytesInFlight.OVERLOADED, 0);
         } else {
             ask(List.of());
         }
@@ -123,7 +123,7 @@ final class ListOperation {
                 progress instanceof Reply.Failed failed
                         && failed.failure() == Reply.Failure.UNKNOWN_REQUEST;
         if (!firstRelease && !(progress instanceof Reply.SharedRing)) {
-            asking.onFailure(node);
+            asking.onFailure(node, progress);
             return;
         }
         boolean hasAllData =
@@ -138,7 +138,7 @@ final class ListOperation {
                         page.entries().forEach(this::hold);
                         asking.onPage(node, page, hasAllData);
                     } else {
-                        asking.onFailure(node);
+                        asking.onFailure(node, reply);
                     }
                 });
     }
@@ -160,7 +160,7 @@ final class ListOperation {
                 options.timeoutMillis(),
                 reply -> {
                     if (asking.equals(round) && ringFingerprint != ring.fingerprint()) {
-                        restartOnNewRing();
+                        restartOnNewRing(asking);
                     } else if (asking.equals(round)) {
                         onReply.accept(reply);
                         continueIfDecided();
@@ -168,11 +168,13 @@ final class ListOperation {
                 });
     }
 
-    private void restartOnNewRing() {
+    private void restartOnNewRing(ListRound asking) {
         if (hasTimeSince(startedMillis)) {
             start();
         } else {
-            fail("the ring has changed during the list", 0);
+            fail(
+                    "the ring has changed, and the time is too short to begin again",
+                    asking.answered());
         }
     }
 
@@ -180,10 +182,7 @@ final class ListOperation {
         ListRound asking = Objects.requireNonNull(round);
         switch (asking.state()) {
             case PENDING -> {}
-            case IMPOSSIBLE ->
-                    fail(
-                            "too few replicas of a partition have all their data and list it",
-                            asking.answered());
+            case IMPOSSIBLE -> fail(asking.whyFailed(), asking.answered());
             case REACHED -> {
                 if (asking.needsSecondRound()) {
                     ask(asking.pages());
@@ -399,7 +398,8 @@ final class ListOperation {
         }
     }
 
-    private void fail(String why, int answered) {
+    private void fail(String cause, int answered) {
+        String why = "the keys cannot be listed, because " + cause;
         answer(new ListOutcome.Unavailable(why, answered, options.quorum()));
     }
 

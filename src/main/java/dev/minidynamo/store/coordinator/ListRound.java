@@ -10,13 +10,13 @@ import dev.minidynamo.store.ring.Ring;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * The nodes' replies for one page of a list, and what follows from them (P15). It sends nothing.
@@ -46,10 +46,14 @@ final class ListRound {
     /** The candidates of a page in key order, and the key after which the next page begins. */
     record Candidates(List<Candidate> keys, @Nullable Key next) {}
 
+    private static final String UNREACHABLE = "cannot be reached";
+    private static final String LATE = "did not answer in time";
+
     private final Ring ring;
     private final OperationOptions options;
     private final Set<NodeId> open;
     private final Map<NodeId, Reply.Page> pages = new TreeMap<>();
+    private final Map<NodeId, Reply> failures = new TreeMap<>();
 
     /** The nodes with a page that had all their data before they began it. */
     private final Set<NodeId> complete = new TreeSet<>();
@@ -76,20 +80,18 @@ final class ListRound {
         }
     }
 
-    void onFailure(NodeId from) {
+    void onFailure(NodeId from, Reply reply) {
         open.remove(from);
+        failures.put(from, reply);
     }
 
+    /** A round fails only when no node can answer any more, so that the refusal counts them all. */
     VoteCount.State state() {
         if (pages.size() == ring.nodes().size()
                 || (answered() >= options.quorum() && !hintMayCome())) {
             return VoteCount.State.REACHED;
         }
-        boolean allMayAnswer = pages.size() + open.size() == ring.nodes().size();
-        int mayCount = fewestOwners(node -> complete.contains(node) || open.contains(node));
-        return allMayAnswer || mayCount >= options.quorum()
-                ? VoteCount.State.PENDING
-                : VoteCount.State.IMPOSSIBLE;
+        return open.isEmpty() ? VoteCount.State.IMPOSSIBLE : VoteCount.State.PENDING;
     }
 
     /** Whether all members have to answer once more, now that this round has its answers. */
@@ -103,15 +105,46 @@ final class ListRound {
 
     /** Returns the number of answers that count, for the partition with the fewest. */
     int answered() {
-        return fewestOwners(complete::contains);
-    }
-
-    private int fewestOwners(Predicate<NodeId> counts) {
         return (int)
                 ring.preferenceLists().stream()
-                        .mapToLong(list -> list.owners().stream().filter(counts).count())
+                        .mapToLong(
+                                list -> list.owners().stream().filter(complete::contains).count())
                         .min()
                         .orElse(0);
+    }
+
+    /** Names the nodes whose answers do not count, such as "n1 and n2 cannot be reached". */
+    String whyFailed() {
+        Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
+        for (NodeId node : ring.nodes()) {
+            if (!complete.contains(node)) {
+                nodesByCause
+                        .computeIfAbsent(causeOf(node), _ -> new ArrayList<>())
+                        .add(node.value());
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        nodesByCause.forEach((cause, nodes) -> {
+            String last = nodes.removeLast();
+            String others = nodes.isEmpty() ? "" : String.join(", ", nodes) + " and ";
+            clauses.add(others + last + " " + cause);
+        });
+        return String.join("; ", clauses);
+    }
+
+    private String causeOf(NodeId node) {
+        Reply failure = failures.get(node);
+        if (failure instanceof Reply.Refused(Reply.Reason reason, String detail)) {
+            return reason == Reply.Reason.DEADLINE_PASSED ? LATE : "refused (" + detail + ")";
+        }
+        if (failure instanceof Reply.Failed(Reply.Failure kind, String detail)) {
+            return switch (kind) {
+                case TIMEOUT -> LATE;
+                case UNREACHABLE, BROKEN -> UNREACHABLE;
+                case NOT_SENT, UNKNOWN_REQUEST -> "could not be asked (" + detail + ")";
+            };
+        }
+        return pages.containsKey(node) ? "must still copy data from other nodes" : UNREACHABLE;
     }
 
     /** Like a sloppy read, a sloppy list waits for the fallbacks of an owner that has failed. */

@@ -90,6 +90,22 @@ class ListingUnderFaultsTest {
     }
 
     @Test
+    void aListThatNeedsADeadNodeSaysHowManyHaveAnswered() {
+        SimScript script = cluster(3, 0);
+        script.node(2).endFor(SimNode.End.KILL, 60_000);
+        script.run(5_000);
+        ListOutcome[] outcome = {null};
+        Request.Scan scan = new Request.Scan(new byte[0], null, 100);
+        OperationOptions all = new OperationOptions(3, QuorumMode.SLOPPY, 1_000);
+        script.call(0, node -> node.list(scan, all, o -> outcome[0] = o));
+        script.run(100);
+        assertThat(outcome[0])
+                .isEqualTo(
+                        new ListOutcome.Unavailable(
+                                "the keys cannot be listed, because n3 cannot be reached", 2, 3));
+    }
+
+    @Test
     void aKeyThatOnlyAHintHoldsIsListed() {
         SimScript script = cluster(4, 0);
         List<Integer> order = script.order(0);

@@ -222,6 +222,10 @@ final class CoordinatorFixture implements Transport {
 
     // ---- what the nodes do
 
+    NodeId id(int place) {
+        return order.get(place);
+    }
+
     void down(int place) {
         down.add(order.get(place));
     }

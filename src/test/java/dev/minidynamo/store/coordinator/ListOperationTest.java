@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 
@@ -112,7 +113,42 @@ class ListOperationTest {
         fixture.lists(1, page(false));
         assertThat(fixture.listed).isNull();
         fixture.lists(2, CoordinatorFixture.FAILED);
-        assertThat(fixture.listed).isInstanceOf(ListOutcome.Unavailable.class);
+        assertRefused(
+                1,
+                "%s must still copy data from other nodes; %s did not answer in time"
+                        .formatted(fixture.id(0), fixture.id(2)));
+    }
+
+    @Test
+    void aRefusalCountsTheNodesThatAnswerAndNamesThoseThatAreDown() {
+        fixture.down(0);
+        fixture.down(1);
+        fixture.list(10);
+        assertThat(fixture.listed).isNull();
+        fixture.lists(2, page(false));
+        List<NodeId> down = Stream.of(fixture.id(0), fixture.id(1)).sorted().toList();
+        assertRefused(1, down.get(0) + " and " + down.get(1) + " cannot be reached");
+    }
+
+    @Test
+    void aRefusalPassesOnWhyANodeHasRefused() {
+        fixture.list(10);
+        fixture.lists(0, CoordinatorFixture.NOT_SYNCHRONISED);
+        fixture.lists(1, new Reply.Failed(Reply.Failure.BROKEN, "reset"));
+        fixture.lists(2, page(false));
+        assertRefused(
+                1,
+                "%s refused (it lost its disk); %s cannot be reached"
+                        .formatted(fixture.id(0), fixture.id(1)));
+    }
+
+    private void assertRefused(int answered, String causes) {
+        String prefix = "the keys cannot be listed, because ";
+        ListOutcome.Unavailable refusal = (ListOutcome.Unavailable) fixture.listed;
+        assertThat(refusal.why()).startsWith(prefix);
+        assertThat(refusal.why().substring(prefix.length()).split("; "))
+                .containsExactlyInAnyOrder(causes.split("; "));
+        assertThat(refusal.answered()).isEqualTo(answered);
     }
 
     @Test
