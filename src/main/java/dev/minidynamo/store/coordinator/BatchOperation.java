@@ -19,6 +19,11 @@ import java.util.function.Consumer;
  * <p>A line starts when the previous line of its key has succeeded. If that line has failed, the
  * later ones are skipped. Example: a batch stores a and then b, and a fails. If b were stored, the
  * client's repetition of a would overwrite it.
+ *
+ * <p>The size of a value is not known before it is read, and after many small values a batch reads
+ * hundreds at once. So its lines are {@linkplain OperationOptions#tentative tentative}. Once one of
+ * them has found too little memory, the batch repeats such lines, and runs only a few at a time
+ * (P12). This includes strict writes, because replicas send their values with their versions.
  */
 public final class BatchOperation {
 
@@ -45,6 +50,7 @@ public final class BatchOperation {
     private long largestReadBytes;
     private long answerBytes;
     private boolean answerFull;
+    private boolean throttled;
 
     BatchOperation(
             List<BatchLine> lines,
@@ -89,12 +95,14 @@ public final class BatchOperation {
         /** The size of a read is not known. So each read that ends lets one more run. */
         @Override
         public long bytes() {
-            return switch (lines.get(index)) {
-                case BatchLine.Store store -> store.value().bytes().length;
-                case BatchLine.Delete _ -> 0;
-                case BatchLine.Read _ ->
-                        Math.max(largestReadBytes, maxBytes / (FIRST_READS + reads));
-            };
+            long expected =
+                    switch (lines.get(index)) {
+                        case BatchLine.Store store -> store.value().bytes().length;
+                        case BatchLine.Delete _ -> 0;
+                        case BatchLine.Read _ ->
+                                Math.max(largestReadBytes, maxBytes / (FIRST_READS + reads));
+                    };
+            return throttled ? Math.max(expected, maxBytes / FIRST_READS) : expected;
         }
 
         @Override
@@ -106,25 +114,36 @@ public final class BatchOperation {
                 skip(index, reason);
                 return;
             }
+            OperationOptions options = throttled ? line.options() : line.options().asTentative();
             Consumer<WriteOutcome> written =
                     outcome -> {
                         end.run();
-                        onWritten(index, outcome);
+                        if (options.tentative() && outcome.failedUnderOverload()) {
+                            repeatThrottled();
+                        } else {
+                            onWritten(index, outcome);
+                        }
+                    };
+            Consumer<ReadOutcome> read =
+                    outcome -> {
+                        end.run();
+                        if (options.tentative() && outcome.failedUnderOverload()) {
+                            repeatThrottled();
+                        } else {
+                            onRead(index, outcome);
+                        }
                     };
             switch (line) {
-                case BatchLine.Store(Key key, ValueToWrite value, OperationOptions options) ->
+                case BatchLine.Store(Key key, ValueToWrite value, _) ->
                         coordinator.put(key, value, options, written);
-                case BatchLine.Delete(Key key, OperationOptions options) ->
-                        coordinator.delete(key, options, written);
-                case BatchLine.Read(Key key, OperationOptions options) ->
-                        coordinator.get(
-                                key,
-                                options,
-                                outcome -> {
-                                    end.run();
-                                    onRead(index, outcome);
-                                });
+                case BatchLine.Delete(Key key, _) -> coordinator.delete(key, options, written);
+                case BatchLine.Read(Key key, _) -> coordinator.get(key, options, read);
             }
+        }
+
+        private void repeatThrottled() {
+            throttled = true;
+            window.accept(this);
         }
     }
 

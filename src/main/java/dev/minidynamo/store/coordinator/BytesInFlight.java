@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.replica.LargeReadLimit;
 
 /** Counts the bytes of the values that unfinished requests keep in memory (promise P12). */
@@ -8,6 +9,9 @@ final class BytesInFlight {
 
     /** The reason why a request is refused while the memory is full. */
     static final String OVERLOADED = "overloaded: too many bytes in unfinished requests";
+
+    /** Takes the place of a replica's value for which this node has no memory. */
+    static final Reply NO_MEMORY = new Reply.Refused(Reply.Reason.OVERLOADED, OVERLOADED);
 
     private final long maxBytes;
     private long total;
@@ -49,10 +53,15 @@ final class BytesInFlight {
 
         /**
          * Adds a cell that was read; returns false if there is no memory for it. A request that
-         * already holds a value goes on, so that it can free the memory.
+         * already holds a value goes on, so that it can free the memory. A tentative request leaves
+         * half of the memory to the others.
          */
-        boolean tryAdd(Cell cell) {
-            if (bytes == 0 && LargeReadLimit.isLarge(cell) && isNodeFull()) {
+        boolean tryAdd(Cell cell, boolean tentative) {
+            boolean refused =
+                    tentative
+                            ? cell.valueBytes() > 0 && isNodeHalfFull()
+                            : bytes == 0 && LargeReadLimit.isLarge(cell) && isNodeFull();
+            if (refused) {
                 return false;
             }
             add(cell.valueBytes());

@@ -79,10 +79,7 @@ final class Get {
     // ---- 1. read R copies
 
     private void read() {
-        runner.run(
-                readRound,
-                this::writeBackIfStrict,
-                () -> reject("too few of the key's replicas answer"));
+        runner.run(readRound, this::writeBackIfStrict, () -> reject(readRound.whyFailed()));
     }
 
     // ---- 2. bring W replicas up to date

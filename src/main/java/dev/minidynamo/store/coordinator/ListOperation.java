@@ -234,7 +234,7 @@ final class ListOperation {
             long expectedBytes = 0;
             for (int i = 0; i < candidates.size(); i++) {
                 PageEntry entry = candidates.get(i).entry();
-                expectedBytes += withValues ? entry.valueBytes() : 0;
+                expectedBytes += withValues ? candidates.get(i).largestBytes() : 0;
                 if (i > 0 && expectedBytes > window.maxBytes()) {
                     break;
                 }
@@ -268,7 +268,7 @@ final class ListOperation {
 
             @Override
             public long bytes() {
-                return candidates.get(index).entry().valueBytes();
+                return candidates.get(index).largestBytes();
             }
 
             @Override

@@ -40,8 +40,9 @@ final class ListRound {
      *
      * @param agreeing one of the owners if all that have answered have this entry, and at least R
      *     of them have all their data; otherwise null
+     * @param largestBytes the size of the largest value that a node has listed for the key
      */
-    record Candidate(PageEntry entry, @Nullable NodeId agreeing) {}
+    record Candidate(PageEntry entry, @Nullable NodeId agreeing, int largestBytes) {}
 
     /** The candidates of a page in key order, and the key after which the next page begins. */
     record Candidates(List<Candidate> keys, @Nullable Key next) {}
@@ -139,9 +140,9 @@ final class ListRound {
         }
         if (failure instanceof Reply.Failed(Reply.Failure kind, String detail)) {
             return switch (kind) {
-                case TIMEOUT -> LATE;
+                case TIMEOUT, NOT_SENT -> LATE;
                 case UNREACHABLE, BROKEN -> UNREACHABLE;
-                case NOT_SENT, UNKNOWN_REQUEST -> "could not be asked (" + detail + ")";
+                case UNKNOWN_REQUEST -> "could not be asked (" + detail + ")";
             };
         }
         return pages.containsKey(node) ? "must still copy data from other nodes" : UNREACHABLE;
@@ -197,9 +198,11 @@ final class ListRound {
         NodeId owner = null;
         int completeOwners = 0;
         boolean alike = true;
+        int largestBytes = 0;
         for (Cursor cursor : cursors) {
             PageEntry entry = cursor.take(key);
             any = entry == null ? any : entry;
+            largestBytes = Math.max(largestBytes, entry == null ? 0 : entry.valueBytes());
             if (cursor.node != null && nodes.isOwner(cursor.node)) {
                 ofOwners = ofOwners == null ? entry : ofOwners;
                 owner = cursor.node;
@@ -209,7 +212,8 @@ final class ListRound {
         }
         return new Candidate(
                 Objects.requireNonNull(ofOwners == null ? any : ofOwners),
-                alike && completeOwners >= options.quorum() ? owner : null);
+                alike && completeOwners >= options.quorum() ? owner : null,
+                largestBytes);
     }
 
     /** A position in the page of one node. */

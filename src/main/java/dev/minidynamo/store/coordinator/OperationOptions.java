@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param repairs whether a read repairs the replicas that are behind. A strict read always does
  * @param deadlineMillis the latest time, in milliseconds since 1970, that the version of a write
  *     may have (P2), and at which a line of a batch may start
+ * @param tentative whether the request gives up as soon as memory is short for what it reads,
+ *     because its {@link BatchOperation} will repeat it
  */
 public record OperationOptions(
         int quorum,
@@ -20,9 +22,20 @@ public record OperationOptions(
         long timeoutMillis,
         @Nullable Siblings context,
         boolean repairs,
-        long deadlineMillis) {
+        long deadlineMillis,
+        boolean tentative) {
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    public OperationOptions(
+            int quorum,
+            QuorumMode mode,
+            long timeoutMillis,
+            @Nullable Siblings context,
+            boolean repairs,
+            long deadlineMillis) {
+        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false);
+    }
 
     public OperationOptions(
             int quorum,
@@ -43,11 +56,18 @@ public record OperationOptions(
     }
 
     public OperationOptions withContext(@Nullable Siblings read) {
-        return new OperationOptions(quorum, mode, timeoutMillis, read, repairs, deadlineMillis);
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, tentative);
     }
 
     public OperationOptions withDeadline(long millis) {
-        return new OperationOptions(quorum, mode, timeoutMillis, context, repairs, millis);
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repairs, millis, tentative);
+    }
+
+    OperationOptions asTentative() {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, true);
     }
 
     public boolean hasDeadline() {

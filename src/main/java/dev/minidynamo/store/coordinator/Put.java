@@ -1,11 +1,9 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.version.VersionSource;
@@ -30,8 +28,6 @@ import java.util.function.Consumer;
  * docs/promises.md}.
  */
 sealed class Put permits SiblingPut {
-
-    private static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
 
     /** How often a write asks for a version again. It waits for a write to disk, or a heartbeat. */
     private static final long VERSION_RETRY_MILLIS = 10;
@@ -110,7 +106,7 @@ sealed class Put permits SiblingPut {
         if (quorums.strict()) {
             ReadRound round = ReadRound.ofVersions(key, replicas, quorums.r());
             readRound = round;
-            runner.run(round, this::writeIfReachable, () -> reject(whyReadFailed(round)));
+            runner.run(round, this::writeIfReachable, () -> reject(round.whyFailed()));
         } else {
             writeIfReachable();
         }
@@ -120,7 +116,7 @@ sealed class Put permits SiblingPut {
 
     final void writeIfReachable() {
         if (replicas.reachableCopies() < quorums.w()) {
-            reject(TOO_FEW_REACHABLE);
+            reject(ReadRound.TOO_FEW_REACHABLE);
         } else if (cell != null) {
             sendToReplicas(cell);
         } else {
@@ -202,17 +198,6 @@ sealed class Put permits SiblingPut {
                 ? new WriteOutcome.DiskFull(
                         round.filled(), quorums.w(), contextForRetry(), report())
                 : indeterminate(round.filled());
-    }
-
-    private static String whyReadFailed(ReadRound round) {
-        if (round.participants.stream().anyMatch(node -> node.answer == Kind.REFUSED)) {
-            return "too few of the key's replicas may answer yet";
-        }
-        boolean timedOut =
-                round.isExpired()
-                        || round.participants.stream()
-                                .anyMatch(node -> node.failure == Reply.Failure.TIMEOUT);
-        return timedOut ? "too few of the key's replicas answered in time" : TOO_FEW_REACHABLE;
     }
 
     /** Ends a write that was not sent to the replicas of the current ring. */

@@ -134,7 +134,10 @@ public class QuorumCoordinator {
         ReplicaSelector replicas = replicasOf(key, options);
         Consumer<WriteOutcome> answer =
                 outcome -> {
-                    counters.countWrite(options.mode(), outcome, runner.deadline().elapsedNanos());
+                    if (!(options.tentative() && outcome.failedUnderOverload())) {
+                        counters.countWrite(
+                                options.mode(), outcome, runner.deadline().elapsedNanos());
+                    }
                     done.accept(outcome);
                 };
         Put put =
@@ -165,7 +168,10 @@ public class QuorumCoordinator {
         RoundRunner runner = newRunner(options);
         Consumer<ReadOutcome> answer =
                 outcome -> {
-                    counters.countRead(options.mode(), outcome, runner.deadline().elapsedNanos());
+                    if (!(options.tentative() && outcome.failedUnderOverload())) {
+                        counters.countRead(
+                                options.mode(), outcome, runner.deadline().elapsedNanos());
+                    }
                     done.accept(outcome);
                 };
         Get get =
@@ -191,6 +197,7 @@ public class QuorumCoordinator {
                 versionSource,
                 new RequestDeadline(clock, options.timeoutMillis(), limits.maxOperationMillis()),
                 bytesInFlight.newShare(),
+                options.tentative(),
                 counters,
                 () -> stopped);
     }

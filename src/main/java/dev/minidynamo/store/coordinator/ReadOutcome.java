@@ -36,6 +36,11 @@ public sealed interface ReadOutcome {
         return rounds().asked().replicas();
     }
 
+    /** Whether the read has failed, and a node was too busy or had no memory for it. */
+    default boolean failedUnderOverload() {
+        return this instanceof Unavailable && rounds().asked().hasOverloadedReplica();
+    }
+
     /** Returns the values that the client gets. */
     default List<Cell.Live> values() {
         return switch (this) {

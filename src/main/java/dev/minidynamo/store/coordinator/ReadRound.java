@@ -7,6 +7,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
 
@@ -35,6 +36,8 @@ import java.util.function.Predicate;
  * </ul>
  */
 final class ReadRound extends RequestRound {
+
+    static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
 
     private final Key key;
     private final ReplicaSelector replicas;
@@ -201,6 +204,36 @@ final class ReadRound extends RequestRound {
 
     boolean awaitsReplies() {
         return participants.stream().anyMatch(node -> node.answer == Kind.PENDING);
+    }
+
+    /** Returns the reason for the client if the round has failed. */
+    String whyFailed() {
+        if (count(node -> BytesInFlight.NO_MEMORY.equals(node.failedWith)) > 0) {
+            return BytesInFlight.OVERLOADED;
+        }
+        for (RoundParticipant node : participants) {
+            String cause = specificCause(node.failedWith);
+            if (cause != null) {
+                return "too few of the key's replicas answer; at " + node.id + ", " + cause;
+            }
+        }
+        if (count(node -> node.refusal == Reason.NOT_SYNCHRONISED) > 0) {
+            return "too few of the key's replicas may answer yet";
+        }
+        return isExpired() || count(RoundParticipant::isLate) > 0
+                ? "too few of the key's replicas answered in time"
+                : TOO_FEW_REACHABLE;
+    }
+
+    /** Returns the cause in a refusal, unless the node is only behind, late or on another ring. */
+    private static @Nullable String specificCause(@Nullable Reply reply) {
+        if (!(reply instanceof Reply.Refused(Reason reason, String detail))) {
+            return null;
+        }
+        return switch (reason) {
+            case NOT_SYNCHRONISED, DEADLINE_PASSED, RING_MISMATCH -> null;
+            default -> detail;
+        };
     }
 
     // ---- what the replicas hold

@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * @param fallbackFor the owner that the node stands in for, or null if it is an owner itself
  * @param version the version that the node holds, or the version that superseded the write; null if
  *     there is none
+ * @param refusal the reason if the node has refused the request; otherwise null
  */
 public record ReplicaAnswer(
         NodeId node,
@@ -21,6 +23,7 @@ public record ReplicaAnswer(
         Kind answer,
         @Nullable Version version,
         long elapsedMicros,
+        Reply.@Nullable Reason refusal,
         String detail) {
 
     public enum Kind {

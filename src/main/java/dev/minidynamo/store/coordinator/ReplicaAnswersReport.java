@@ -1,5 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.protocol.Reply;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -39,5 +41,9 @@ public record ReplicaAnswersReport(boolean strict, Round asked, Round stored) {
 
         /** A round that did not take place. */
         public static final Round NONE = new Round(0, List.of());
+
+        boolean hasOverloadedReplica() {
+            return replicas.stream().anyMatch(node -> node.refusal() == Reply.Reason.OVERLOADED);
+        }
     }
 }

@@ -23,6 +23,7 @@ abstract sealed class RequestRound permits ReadRound, WriteRound {
     final int needed;
 
     private boolean expired;
+    private boolean givenUp;
     private boolean clientAnswered;
 
     RequestRound(List<RoundParticipant> owners, int needed) {
@@ -52,13 +53,19 @@ abstract sealed class RequestRound permits ReadRound, WriteRound {
 
     /** Returns whether the round has its quorum, may still get it, or has failed. */
     final VoteCount.State state() {
-        VoteCount.State state = quorum();
+        VoteCount.State state = givenUp ? VoteCount.State.IMPOSSIBLE : quorum();
         return state == VoteCount.State.PENDING && expired ? VoteCount.State.IMPOSSIBLE : state;
     }
 
     /** Records that there is no time to wait for more replies. */
     final void expire() {
         expired = true;
+    }
+
+    /** Lets the round fail, whatever the replies so far would allow. It asks no further nodes. */
+    final void giveUp() {
+        expire();
+        givenUp = true;
     }
 
     final boolean isExpired() {

@@ -34,9 +34,16 @@ final class RoundParticipant {
 
     @Nullable Reason refusal;
     Reply.@Nullable Failure failure;
+
+    /** The reply with which the node has refused or failed. */
+    @Nullable Reply failedWith;
+
     String detail = "";
     private long sentNanos;
     private long elapsedNanos;
+
+    /** Whether the request was sent a second time, because the node had no memory for the value. */
+    boolean askedAgain;
 
     /** Whether the coordinator has already looked for another node to store the write. */
     boolean hintAttempted;
@@ -82,6 +89,13 @@ final class RoundParticipant {
         return answer == Kind.DOWN || answer == Kind.REFUSED || answer == Kind.FAILED;
     }
 
+    /** Whether the node has not answered this request, or those queued before it, in time. */
+    boolean isLate() {
+        return failure == Reply.Failure.TIMEOUT
+                || failure == Reply.Failure.NOT_SENT
+                || refusal == Reason.DEADLINE_PASSED;
+    }
+
     /** Whether the node certainly has not stored the write, and will not do so. */
     boolean hasDeclined() {
         return refusal == Reason.CLOCK_AHEAD || refusal == Reason.CONFLICT;
@@ -110,6 +124,7 @@ final class RoundParticipant {
 
     void recordFailure(Reply reply) {
         answer = Kind.FAILED;
+        failedWith = reply;
         switch (reply) {
             case Reply.Refused(Reason reason, String why) -> {
                 // If the ring has changed meanwhile, the node may have carried out the request.
@@ -127,6 +142,7 @@ final class RoundParticipant {
 
     ReplicaAnswer report(Kind reported) {
         NodeId standsInFor = isOwner() ? null : owner;
-        return new ReplicaAnswer(id, standsInFor, reported, version, elapsedNanos / 1_000, detail);
+        return new ReplicaAnswer(
+                id, standsInFor, reported, version, elapsedNanos / 1_000, refusal, detail);
     }
 }

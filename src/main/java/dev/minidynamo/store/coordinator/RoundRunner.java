@@ -43,6 +43,7 @@ final class RoundRunner {
     private final VersionSource versionSource;
     private final RequestDeadline deadline;
     private final BytesInFlight.Share memory;
+    private final boolean tentative;
     private final CoordinatorCounters counters;
     private final BooleanSupplier nodeStopped;
 
@@ -66,6 +67,7 @@ final class RoundRunner {
             VersionSource versionSource,
             RequestDeadline deadline,
             BytesInFlight.Share memory,
+            boolean tentative,
             CoordinatorCounters counters,
             BooleanSupplier nodeStopped) {
         this.ring = ring;
@@ -75,6 +77,7 @@ final class RoundRunner {
         this.versionSource = versionSource;
         this.deadline = deadline;
         this.memory = memory;
+        this.tentative = tentative;
         this.counters = counters;
         this.nodeStopped = nodeStopped;
         this.ringFingerprint = ring.fingerprint();
@@ -150,7 +153,7 @@ final class RoundRunner {
             counters.repairs++;
         }
         long sentOnRing = ringFingerprint;
-        Consumer<Reply> onReply = reply -> onReply(round, send.to(), reply, sentOnRing);
+        Consumer<Reply> onReply = reply -> onReply(round, send, reply, sentOnRing);
         if (request instanceof Request.Write && deadline.isTooOldToWrite()) {
             scheduler.after(0, () -> onReply.accept(TOO_OLD));
         } else {
@@ -165,16 +168,30 @@ final class RoundRunner {
         return Math.clamp(wanted, 1, deadline.timeoutMillis());
     }
 
-    private void onReply(RequestRound round, RoundParticipant from, Reply reply, long sentOnRing) {
+    private void onReply(RequestRound round, RoundAction.Send send, Reply reply, long sentOnRing) {
         long nowNanos = clock.monotonicNanos();
+        RoundParticipant from = send.to();
         from.stopTiming(nowNanos);
         restartIfRingChanged();
-        if (sentOnRing == ringFingerprint) {
-            perform(round, round.onReply(from, admit(round, reply), nowNanos));
-            continueIfDecided();
-            if (clientAnswered) {
-                afterLateReply.run();
-            }
+        if (sentOnRing != ringFingerprint) {
+            return;
+        }
+        Reply admitted = admit(round, reply);
+        boolean replicaIsFull = LargeReadLimit.NO_MEMORY.equals(admitted);
+        if (tentative
+                && !clientAnswered
+                && (replicaIsFull || BytesInFlight.NO_MEMORY.equals(admitted))) {
+            round.giveUp();
+        } else if (replicaIsFull && !from.askedAgain && !clientAnswered && !deadline.hasPassed()) {
+            // The replica's limit is for one turn of its event loop, which a batch may have filled.
+            from.askedAgain = true;
+            send(round, send);
+            return;
+        }
+        perform(round, round.onReply(from, admitted, nowNanos));
+        continueIfDecided();
+        if (clientAnswered) {
+            afterLateReply.run();
         }
     }
 
@@ -183,9 +200,9 @@ final class RoundRunner {
         if (reply instanceof Reply.Found(Cell cell)) {
             versionSource.observe(cell.version());
             Cell needed = round.neededPartOf(cell);
-            return clientAnswered || memory.tryAdd(needed)
+            return clientAnswered || memory.tryAdd(needed, tentative)
                     ? new Reply.Found(needed)
-                    : LargeReadLimit.NO_MEMORY;
+                    : BytesInFlight.NO_MEMORY;
         }
         if (reply instanceof Reply.Superseded(Version newer)) {
             versionSource.observe(newer);

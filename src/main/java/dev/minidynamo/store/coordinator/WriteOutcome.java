@@ -21,6 +21,11 @@ public sealed interface WriteOutcome {
         return (sent ? rounds().stored() : rounds().asked()).replicas();
     }
 
+    /** Whether the write was rejected, and a node was too busy or had no memory for its read. */
+    default boolean failedUnderOverload() {
+        return this instanceof Rejected && rounds().asked().hasOverloadedReplica();
+    }
+
     /** At least W nodes durably hold this version, or one that supersedes it. */
     record Written(Version version, ReplicaAnswersReport rounds) implements WriteOutcome {}
 

@@ -119,8 +119,18 @@ public final class SimScript {
 
     /** Starts three members that a factory builds; a fourth node can join. Nothing is checked. */
     public static SimScript withSpare(SimNodeFactory factory) {
-        SimClusterSpec spec =
-                shape(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        return start(
+                shape(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS), factory);
+    }
+
+    /** Starts members that a factory builds, and that never compare copies. Nothing is checked. */
+    public static SimScript of(int nodes, SimNodeFactory factory) {
+        return start(
+                shape(nodes, 0, 3, 2, 2, SimClusterSpec.Comparison.NEVER, SyncMode.ALWAYS),
+                factory);
+    }
+
+    private static SimScript start(SimClusterSpec spec, SimNodeFactory factory) {
         SimScript script =
                 new SimScript(new SimCluster(new SimulationPlan(1, spec, List.of()), factory));
         script.cluster.nodes.forEach(SimNode::boot);

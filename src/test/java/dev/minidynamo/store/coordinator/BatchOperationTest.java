@@ -12,8 +12,6 @@ import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Many requests of one client, on a simulated cluster. */
@@ -23,33 +21,6 @@ class BatchOperationTest {
             new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
 
     private final SimScript script = SimScript.withSpare(SimNodeFactory.PRODUCTION);
-
-    /** The outcome or the reason for a skip, by line. */
-    private static final class Results implements BatchListener {
-
-        final Map<Integer, Object> lines = new TreeMap<>();
-        boolean ended;
-
-        @Override
-        public void onWritten(int index, WriteOutcome outcome) {
-            assertThat(lines.put(index, outcome)).isNull();
-        }
-
-        @Override
-        public void onRead(int index, ReadOutcome outcome) {
-            assertThat(lines.put(index, outcome)).isNull();
-        }
-
-        @Override
-        public void onSkipped(int index, Skip reason) {
-            assertThat(lines.put(index, reason)).isNull();
-        }
-
-        @Override
-        public void onEnd() {
-            ended = true;
-        }
-    }
 
     private static BatchLine store(int key, int bytes, OperationOptions options) {
         ValueToWrite value = new ValueToWrite(new byte[bytes], Cell.DEFAULT_CONTENT_TYPE, 0);
@@ -64,14 +35,14 @@ class BatchOperationTest {
         return IntStream.range(0, count).mapToObj(key -> store(key, bytes, QUORUM)).toList();
     }
 
-    private Results begin(List<BatchLine> lines) {
-        Results results = new Results();
+    private BatchOutcomes begin(List<BatchLine> lines) {
+        BatchOutcomes results = new BatchOutcomes();
         script.call(0, coordinator -> coordinator.batch(lines, results));
         return results;
     }
 
     private List<Object> run(List<BatchLine> lines) {
-        Results results = begin(lines);
+        BatchOutcomes results = begin(lines);
         assertThat(script.runUntil(() -> results.ended, 20_000)).isTrue();
         assertThat(results.lines).hasSameSizeAs(lines);
         return List.copyOf(results.lines.values());
@@ -144,8 +115,8 @@ class BatchOperationTest {
 
     @Test
     void batchesLeaveRoomForSingleRequestsAndTakeTurns() {
-        Results large = begin(stores(300, 1_000));
-        Results small = begin(stores(3, 1_000));
+        BatchOutcomes large = begin(stores(300, 1_000));
+        BatchOutcomes small = begin(stores(3, 1_000));
         assertThat(script.runUntil(() -> small.ended, 5_000)).isTrue();
         assertThat(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
