@@ -35,6 +35,11 @@ public enum SeedKind {
         return firstSeed + number;
     }
 
+    /** Returns the kind's share of the time of a search. Plans with lists take long. */
+    int timeShare() {
+        return this == BULK ? 6 : 1;
+    }
+
     private boolean usesCarts() {
         return this == CARTS || this == TIGHT_CARTS || this == OPERATOR_CARTS;
     }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs seeds of several kinds on all processors, and goes on after a failure. The next seed is of
- * the kind that has had the least time so far, so that slow kinds do not crowd out quick ones.
+ * the kind that has used the least of its share of the time, so that slow kinds do not crowd out
+ * quick ones.
  */
 public final class SeedSearch {
 
@@ -96,7 +97,7 @@ public final class SeedSearch {
         long beginNanos = System.nanoTime();
         InvariantViolation violation = runInTime(kind, seed);
         synchronized (this) {
-            spentNanos.merge(kind, System.nanoTime() - beginNanos, Long::sum);
+            spentNanos.merge(kind, (System.nanoTime() - beginNanos) / kind.timeShare(), Long::sum);
             if (violation != null) {
                 String message = violation.getMessage().lines().findFirst().orElse("");
                 failures.add(new Failure(kind, seed, violation.invariant(), message));
