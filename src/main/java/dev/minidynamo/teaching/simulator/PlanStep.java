@@ -73,8 +73,21 @@ public sealed interface PlanStep {
         }
     }
 
-    /** Requests that one client sends to a node together. */
-    record Batch(long atMillis, int node, List<Request> lines) implements PlanStep {}
+    /**
+     * Requests that one client sends to a node together.
+     *
+     * @param impatience null if the client sets no deadline, and waits for its answer
+     */
+    record Batch(long atMillis, int node, List<Request> lines, @Nullable Impatience impatience)
+            implements PlanStep {}
+
+    /**
+     * The client of a batch sets a deadline, and gives the batch up when that has passed.
+     *
+     * @param linkMillis how long the batch is on its way to the node
+     * @param repetition what the client sends after it has given up, or null
+     */
+    record Impatience(long linkMillis, @Nullable Batch repetition) {}
 
     /**
      * A client lists all keys with a prefix, page by page.

@@ -3,10 +3,12 @@ package dev.minidynamo.teaching.simulator;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.BatchLine;
 import dev.minidynamo.store.coordinator.BatchListener;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -16,13 +18,44 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Sends the requests for many keys of a plan. A request to a node that is down is left out. */
+/**
+ * Sends the requests for many keys of a plan, and the writes with a deadline. A request to a node
+ * that is down is left out.
+ */
 public final class SimBulkClient {
 
+    /** How far ahead a client sets its deadline. */
+    public static final long DEADLINE_MILLIS = 2_500;
+
+    /** When a client gives up: the deadline and the allowed drift of clocks have passed. */
+    public static final long GIVE_UP_MILLIS =
+            DEADLINE_MILLIS + CoordinatorOptions.MAX_DRIFT_MILLIS + 1;
+
     private static final long TIMEOUT_MILLIS = 1_000;
+
+    /**
+     * The time limits of a batch.
+     *
+     * @param giveUpMillis the virtual time at which its client goes on
+     */
+    public record Attempt(long deadlineMillis, long giveUpMillis) {
+
+        public static final Attempt PATIENT =
+                new Attempt(OperationOptions.NO_DEADLINE, Long.MAX_VALUE);
+    }
+
+    /** Is told of each batch when it reaches its node. */
+    public interface BatchObserver {
+
+        /**
+         * Returns the receiver of the outcomes, also of those that come too late for the client.
+         */
+        BatchListener arrived(PlanStep.Batch batch, Attempt attempt);
+    }
 
     /** Is told of each page of a list before it is requested. */
     public interface PageObserver {
@@ -39,19 +72,68 @@ public final class SimBulkClient {
 
     /** Sends a batch; {@code listener} is asked when the batch reaches its node. */
     public void send(PlanStep.Batch batch, Supplier<BatchListener> listener) {
+        send(batch, (_, _) -> listener.get());
+    }
+
+    /** Sends a batch. A client that sets a deadline first asks the node for the time. */
+    public void send(PlanStep.Batch batch, BatchObserver observer) {
         call(
                 batch.node(),
                 node -> {
-                    ClusterConfig config = node.ring().members().config();
-                    List<BatchLine> lines =
-                            batch.lines().stream().map(line -> toLine(line, config)).toList();
-                    node.coordinator().batch(lines, listener.get());
+                    if (batch.impatience() == null) {
+                        carryOut(node, batch, Attempt.PATIENT, observer);
+                    } else {
+                        long reported = node.coordinator().versionMillis();
+                        attempt(batch, reported - cluster.loop.nowMillis(), observer);
+                    }
                 });
     }
 
-    private BatchLine toLine(PlanStep.Request request, ClusterConfig config) {
+    /**
+     * @param offsetMillis the time that the first node has reported, minus the client's own clock
+     */
+    private void attempt(PlanStep.Batch batch, long offsetMillis, BatchObserver observer) {
+        PlanStep.Impatience impatience = Objects.requireNonNull(batch.impatience());
+        long now = cluster.loop.nowMillis();
+        Attempt attempt = new Attempt(now + offsetMillis + DEADLINE_MILLIS, now + GIVE_UP_MILLIS);
+        if (now + impatience.linkMillis() > cluster.plan.activeMillis()) {
+            return; // Nobody writes while the copies converge.
+        }
+        cluster.after(
+                impatience.linkMillis(),
+                () -> call(batch.node(), node -> carryOut(node, batch, attempt, observer)));
+        PlanStep.Batch repetition = impatience.repetition();
+        if (repetition != null) {
+            cluster.after(GIVE_UP_MILLIS, () -> attempt(repetition, offsetMillis, observer));
+        }
+    }
+
+    /** One write alone is a single request. */
+    private void carryOut(
+            Node node, PlanStep.Batch batch, Attempt attempt, BatchObserver observer) {
+        ClusterConfig config = node.ring().members().config();
+        List<BatchLine> lines =
+                batch.lines().stream().map(line -> toLine(line, config, attempt)).toList();
+        BatchListener listener = observer.arrived(batch, attempt);
+        Consumer<WriteOutcome> done =
+                outcome -> {
+                    listener.onWritten(0, outcome);
+                    listener.onEnd();
+                };
+        switch (lines.size() == 1 ? lines.getFirst() : null) {
+            case BatchLine.Store(Key key, ValueToWrite value, OperationOptions options) ->
+                    node.coordinator().put(key, value, options, done);
+            case BatchLine.Delete(Key key, OperationOptions options) ->
+                    node.coordinator().delete(key, options, done);
+            case null, default -> node.coordinator().batch(lines, listener);
+        }
+    }
+
+    private BatchLine toLine(PlanStep.Request request, ClusterConfig config, Attempt attempt) {
         Key key = cluster.keys.get(request.key());
-        OperationOptions options = options(request.quorum(config), request.strict());
+        OperationOptions options =
+                options(request.quorum(config), request.strict())
+                        .withDeadline(attempt.deadlineMillis());
         return switch (request.verb()) {
             case GET -> new BatchLine.Read(key, options);
             case DELETE -> new BatchLine.Delete(key, options);

@@ -147,16 +147,18 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** Sends a batch. Each of its lines is checked like a single request. */
     public void invoke(PlanStep.Batch batch) {
-        new SimBulkClient(cluster).send(batch, () -> new BatchOutcomes(batch));
+        new SimBulkClient(cluster)
+                .send(batch, (arrived, attempt) -> new BatchOutcomes(arrived, attempt));
     }
 
     private final class BatchOutcomes implements BatchListener {
 
         private final List<RecordedOperation> lines = new ArrayList<>();
 
-        BatchOutcomes(PlanStep.Batch batch) {
+        BatchOutcomes(PlanStep.Batch batch, SimBulkClient.Attempt attempt) {
             for (PlanStep.Request request : batch.lines()) {
                 RecordedOperation line = begin(request);
+                line.attempt = attempt;
                 line.maxMillis = BatchOperation.MAX_MILLIS + 2 * MAX_MILLIS;
                 reached(cluster.nodes.get(batch.node()), line);
                 lines.add(line);
@@ -370,6 +372,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     }
 
     private void checkStamp(RecordedOperation operation, Version version) {
+        monitor.deadlines().versioned(operation, version);
         InvariantViolation.check(
                 version.timestamp() > operation.stampFloor || monitor.anyDestroyed(),
                 "P8",

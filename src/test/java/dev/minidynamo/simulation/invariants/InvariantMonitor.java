@@ -42,6 +42,7 @@ public final class InvariantMonitor implements SimClusterListener {
     private final TimestampChecker timestampChecker;
     private final SnapshotWitnessTracker snapshots;
     private final ListChecker lists;
+    private final DeadlineChecker deadlines;
     private final ErasedValueChecker erasedValues;
     private final boolean mayBeMisled;
 
@@ -62,6 +63,7 @@ public final class InvariantMonitor implements SimClusterListener {
         this.timestampChecker = new TimestampChecker(cluster);
         this.snapshots = new SnapshotWitnessTracker(cluster, stores);
         this.lists = new ListChecker(cluster, this);
+        this.deadlines = new DeadlineChecker(cluster);
         this.erasedValues = new ErasedValueChecker(cluster, versions);
         this.mayBeMisled = PlanQueries.mayMislead(cluster.plan);
     }
@@ -81,6 +83,10 @@ public final class InvariantMonitor implements SimClusterListener {
 
     public ListChecker lists() {
         return lists;
+    }
+
+    public DeadlineChecker deadlines() {
+        return deadlines;
     }
 
     VersionContentChecker versions() {
@@ -275,6 +281,7 @@ public final class InvariantMonitor implements SimClusterListener {
             cluster.nodes.forEach(node -> destroyed(node, List.of()));
         }
         timestampChecker.afterEvent();
+        deadlines.afterEvent();
         stores.afterEvent();
         unsynced().afterEvent();
         lostWrites.afterEvent();
@@ -298,7 +305,7 @@ public final class InvariantMonitor implements SimClusterListener {
             stores.removalOrdered(from, reap);
         }
         unsynced().asked(from, request);
-        lists.asked(request);
+        lists.asked(from, to, request);
     }
 
     @Override

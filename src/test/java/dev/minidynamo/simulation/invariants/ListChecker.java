@@ -15,10 +15,12 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 
 /**
  * P15: what the pages of lists contain.
@@ -26,6 +28,9 @@ import java.util.stream.IntStream;
  * <p>When a page is requested, each key has a <i>floor</i>: the highest version that every read
  * with the same r and mode has to meet. A listed key must have this version or a newer one. A key
  * may be left out only if it has no floor, or if a delete or an expiry may have hidden the floor.
+ *
+ * <p>Any r owners include one that holds what N-r+1 owners hold. So with R+W&gt;N, the floor is at
+ * least each write that W owners have acknowledged, also a sloppy one.
  */
 public final class ListChecker {
 
@@ -36,16 +41,22 @@ public final class ListChecker {
     private final InvariantMonitor monitor;
     private final List<Page> open = new ArrayList<>();
 
-    /** For each key, when a node last asked another one for its copy. */
-    private final Map<Key, Long> lastReadNanos = new TreeMap<>();
-
     private int answered;
 
+    /**
+     * @param ring the number of the coordinator's ring when the page was requested
+     * @param floors the floors that also hold after a change of the ring
+     * @param metByQuorums for each key, the highest version that any r owners meet on this ring
+     * @param readFromFallbacks the keys for which a fallback may have answered the coordinator
+     */
     private record Page(
             PlanStep.Listing listing,
             Request.Scan scan,
             long sinceNanos,
-            Map<Key, Version> floors) {
+            int ring,
+            Map<Key, Version> floors,
+            Map<Key, Version> metByQuorums,
+            Set<Key> readFromFallbacks) {
 
         @Override
         public String toString() {
@@ -74,16 +85,24 @@ public final class ListChecker {
                                             listing,
                                             scan,
                                             cluster.loop.nowNanos(),
-                                            floors(node, options));
+                                            node.ring(),
+                                            floors(node, options),
+                                            metByQuorums(node, options.quorum()),
+                                            new TreeSet<>());
                             cluster.trace.add(22, listing.node(), () -> "client: " + page);
                             open.add(page);
                             return outcome -> ended(page, outcome);
                         });
     }
 
-    void asked(Request request) {
-        if (request instanceof Request.Read read) {
-            lastReadNanos.put(read.key(), cluster.loop.nowNanos());
+    /** A coordinator that is no owner can be a fallback itself, which takes no message. */
+    void asked(SimNode from, SimNode to, Request request) {
+        if (!open.isEmpty()
+                && request instanceof Request.Read read
+                && !cluster.owners(from.ring(), read.key()).containsAll(List.of(from, to))) {
+            open.stream()
+                    .filter(page -> page.listing.node() == from.index)
+                    .forEach(page -> page.readFromFallbacks.add(read.key()));
         }
     }
 
@@ -103,10 +122,27 @@ public final class ListChecker {
             floors.put(
                     key,
                     ClientHistoryChecker.higher(
-                            monitor.heldByAll().held(node.ring(), key),
+                            ClientHistoryChecker.higher(
+                                    monitor.heldByAll().held(node.ring(), key),
+                                    node.node().ring().members().changes() > 0
+                                            ? monitor.heldByAll().heldBeforeFirstChange(key)
+                                            : null),
                             meetsStrictWrites ? monitor.history().strictlyStored(key) : null));
         }
         return floors;
+    }
+
+    private Map<Key, Version> metByQuorums(SimNode node, int r) {
+        Map<Key, Version> met = new TreeMap<>();
+        for (Key key : cluster.keys) {
+            List<Version> oldestFirst =
+                    cluster.owners(node.ring(), key).stream()
+                            .map(owner -> monitor.syncedBy(owner, key))
+                            .sorted(Comparator.nullsFirst(Comparator.naturalOrder()))
+                            .toList();
+            met.put(key, oldestFirst.get(r - 1));
+        }
+        return met;
     }
 
     private void ended(Page page, ListOutcome outcome) {
@@ -117,6 +153,10 @@ public final class ListChecker {
             answered++;
             checkForm(page, keys);
             page.floors.forEach((key, floor) -> checkKey(page, keys, key, floor));
+            if (cluster.nodes.get(page.listing.node()).ring() == page.ring
+                    && !monitor.anyDestroyed()) {
+                page.metByQuorums.forEach((key, floor) -> checkKey(page, keys, key, floor));
+            }
         }
     }
 
@@ -177,12 +217,8 @@ public final class ListChecker {
                 || monitor.snapshots().anyStartedWithoutWitness()) {
             return true;
         }
-        boolean hasFallbacks =
-                IntStream.range(0, cluster.rings())
-                        .anyMatch(ring ->
-                                !cluster.ring(ring).preferenceList(key).fallbacks().isEmpty());
-        boolean read = lastReadNanos.getOrDefault(key, -1L) >= page.sinceNanos;
-        return !page.listing.strict() && (monitor.anyDestroyed() || (read && hasFallbacks));
+        return !page.listing.strict()
+                && (monitor.anyDestroyed() || page.readFromFallbacks.contains(key));
     }
 
     private static void check(boolean holds, String problem, Page page) {

@@ -9,6 +9,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -54,6 +55,9 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
 
     /** How long it may take; a line of a batch may wait for the other lines. */
     long maxMillis = ClientHistoryChecker.MAX_MILLIS;
+
+    /** Its deadline, and when its client gives it up. */
+    SimBulkClient.Attempt attempt = SimBulkClient.Attempt.PATIENT;
 
     /** Whether it is a line of a batch that was not attempted. */
     boolean skipped;

@@ -44,7 +44,23 @@ final class TombstoneOriginChecker {
     void saw(Key key, Version tombstone) {
         if (seen.get(key).add(tombstone)) {
             check(key);
+            checkDeadline(key, tombstone);
         }
+    }
+
+    /** P2: of the deletes that may have left a tombstone, one had no earlier deadline. */
+    private void checkDeadline(Key key, Version tombstone) {
+        InvariantViolation.check(
+                asked.get(key).stream()
+                                .filter(delete ->
+                                        SimClusterSpec.id(delete.request.node())
+                                                .equals(tombstone.writer()))
+                                .mapToLong(delete -> delete.attempt.deadlineMillis())
+                                .max()
+                                .orElse(Long.MAX_VALUE)
+                        >= tombstone.wallMillis(),
+                "P2",
+                () -> "the tombstone " + tombstone + " of " + key + " is later than its deadline");
     }
 
     /** The delete that left a tombstone; of several that may have, the one that began first. */

@@ -22,12 +22,15 @@
  *   <li>I12, what is shown or acknowledged is durable: {@link DurabilityChecker}.
  *   <li>I13, a node that keeps refusing does not call itself healthy: {@link HealthChecker}.
  *   <li>I14, no node erases a value, whatever operators do: {@link ErasedValueChecker}.
+ *   <li>P2 and P6, a write keeps its deadline, and does not win after it was given up: {@link
+ *       DeadlineChecker}.
  *   <li>P3, healthy nodes serve requests: {@code Simulation}, {@link ClientHistoryChecker}.
  *   <li>P7, tombstones are removed, but not too early: {@link StoreHistoryChecker}, {@link
  *       ConvergenceChecker}.
  *   <li>P8, versions rise and are not from the future: {@link TimestampChecker}, {@link
  *       ClientHistoryChecker}.
  *   <li>P9, a full disk stops no node: {@link InvariantMonitor}.
+ *   <li>P15, lists have what reads find: {@link ListChecker}.
  * </ul>
  *
  * <p>Keys that keep siblings have no order of all writes. For them, S1 to S5 ({@link

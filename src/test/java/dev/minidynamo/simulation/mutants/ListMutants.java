@@ -9,17 +9,25 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -42,6 +50,14 @@ final class ListMutants {
                 MutantSeams.coordinatedBy(ConfirmingWithoutQuorum::new));
         add(
                 all,
+                "owners of a list agree although their versions differ",
+                comparing((other, own) -> own == null ? null : other));
+        add(
+                all,
+                "owners of a list agree although one has no entry",
+                comparing((other, own) -> own == null ? other : own));
+        add(
+                all,
                 "a batch runs the lines of a key side by side",
                 MutantSeams.coordinatedBy(RunningAllLinesAtOnce::new));
     }
@@ -61,6 +77,79 @@ final class ListMutants {
                                                 reply instanceof Reply.Page page
                                                         ? change.apply(page)
                                                         : reply)));
+    }
+
+    /**
+     * Lets a coordinator compare pages wrongly.
+     *
+     * @param seen gets the entry of an owner that has answered earlier, and the entry of the next
+     *     owner or null; returns the entry that this owner seems to have, or null
+     */
+    private static SimNodeFactory comparing(BinaryOperator<Reply.PageEntry> seen) {
+        return (options, environment) ->
+                new SimNodeFactory.Production(options, environment) {
+                    @Override
+                    public QuorumCoordinator quorumCoordinator(
+                            Ring ring,
+                            Transport transport,
+                            FailureDetector failureDetector,
+                            VersionSource versionSource) {
+                        return super.quorumCoordinator(
+                                ring,
+                                new AligningTransport(transport, ring, seen),
+                                failureDetector,
+                                versionSource);
+                    }
+                };
+    }
+
+    /** Changes the entries of each page towards those that other owners have listed before. */
+    private static final class AligningTransport implements Transport {
+
+        private final Transport real;
+        private final Ring ring;
+        private final BinaryOperator<Reply.PageEntry> seen;
+        private final Map<Request, Map<Key, Reply.PageEntry>> firstEntries =
+                new IdentityHashMap<>();
+
+        AligningTransport(Transport real, Ring ring, BinaryOperator<Reply.PageEntry> seen) {
+            this.real = real;
+            this.ring = ring;
+            this.seen = seen;
+        }
+
+        @Override
+        public void send(
+                NodeId to,
+                Request request,
+                Priority priority,
+                long timeoutMillis,
+                Consumer<Reply> onReply) {
+            Consumer<Reply> aligning =
+                    reply ->
+                            onReply.accept(
+                                    reply instanceof Reply.Page page
+                                            ? align(to, request, page)
+                                            : reply);
+            real.send(to, request, priority, timeoutMillis, aligning);
+        }
+
+        private Reply.Page align(NodeId node, Request scan, Reply.Page page) {
+            Map<Key, Reply.PageEntry> first =
+                    firstEntries.computeIfAbsent(scan, _ -> new TreeMap<>());
+            TreeMap<Key, Reply.PageEntry> entries = new TreeMap<>();
+            page.entries().forEach(entry -> entries.put(entry.key(), entry));
+            first.forEach((key, other) -> {
+                boolean covered = !page.more() || key.compareTo(entries.lastKey()) <= 0;
+                if (covered && ring.isOwner(node, key)) {
+                    entries.compute(key, (_, own) -> seen.apply(other, own));
+                }
+            });
+            page.entries().stream()
+                    .filter(entry -> ring.isOwner(node, entry.key()))
+                    .forEach(entry -> first.putIfAbsent(entry.key(), entry));
+            return new Reply.Page(List.copyOf(entries.values()), page.more());
+        }
     }
 
     private static Reply.Page last(Reply.Page page) {

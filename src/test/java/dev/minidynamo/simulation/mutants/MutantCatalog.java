@@ -59,6 +59,7 @@ public final class MutantCatalog {
         RestartMutants.addTo(all);
         FolderMutants.addTo(all);
         ListMutants.addTo(all);
+        DeadlineMutants.addTo(all);
         return all;
     }
 

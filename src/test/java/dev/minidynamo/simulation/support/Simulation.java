@@ -141,6 +141,7 @@ public final class Simulation {
         outlastHeldMessages();
         awaitTombstoneRemoval();
         converge(); // a value that has expired since may be gone at some of its owners only
+        monitor.deadlines().checkOrder();
         finalCheck.check();
         serveAgain();
         listAgain();

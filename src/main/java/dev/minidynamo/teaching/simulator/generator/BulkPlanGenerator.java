@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.simulator.generator;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -13,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates plans whose clients also list keys and send batches. The cluster, its faults and its
- * other requests are those of a plan of another kind.
+ * Generates plans whose clients also list keys, send batches, and give up writes with a deadline.
+ * The cluster, its faults and its other requests are those of a plan of another kind.
  */
 public final class BulkPlanGenerator {
 
@@ -49,12 +50,12 @@ public final class BulkPlanGenerator {
         SimulationPlan base = PlanGenerator.of(kind + number, faultKinds);
         BulkPlanGenerator generator = new BulkPlanGenerator(new SimRandom(seed), base.spec());
         List<PlanStep> steps = new ArrayList<>(base.steps());
-        generator.addTo(steps);
+        generator.addTo(steps, faultKinds);
         steps.sort(Comparator.comparingLong(PlanStep::atMillis));
         return new SimulationPlan(seed, base.spec(), steps);
     }
 
-    private void addTo(List<PlanStep> steps) {
+    private void addTo(List<PlanStep> steps, Set<FaultKind> faultKinds) {
         // A plan that says which requests must succeed also depends on what the keys hold.
         boolean mayWrite =
                 steps.stream()
@@ -64,11 +65,87 @@ public final class BulkPlanGenerator {
         List<PlanStep> changes =
                 steps.stream().filter(step -> !(step instanceof PlanStep.Request)).toList();
         for (int i = 10 + random.nextInt(30); i > 0; i--) {
-            steps.add(listing(moment(changes)));
+            steps.add(listing(moment(changes), random.nextInt(spec.nodes())));
         }
         for (int i = random.nextInt(8); i > 0; i--) {
             steps.add(batch(moment(changes), mayWrite));
         }
+        for (int i = mayWrite ? random.nextInt(5) : 0; i > 0; i--) {
+            addAbandonedWrites(steps, moment(changes), faultKinds.contains(FaultKind.PAUSE));
+        }
+        if (mayWrite && faultKinds.contains(FaultKind.SLOW_LINK)) {
+            for (int i = random.nextInt(4); i > 0; i--) {
+                addListOfALateOwner(steps, random.nextInt((int) spec.activeMillis() - 500));
+            }
+        }
+    }
+
+    /**
+     * Writes a key twice, and lists it through an owner that gets the second write late. Hints and
+     * repairs end such a difference so soon that a list at a random time rarely meets one.
+     */
+    private void addListOfALateOwner(List<PlanStep> steps, long atMillis) {
+        int key = random.nextInt(spec.keys());
+        List<Integer> order = spec.byOwnership(key);
+        int place = random.nextInt(spec.n());
+        int late = order.get(place);
+        int writer = order.get((place + 1) % order.size());
+        steps.add(line(atMillis, Verb.PUT, writer, key, strict(), 20));
+        steps.add(new PlanStep.Fault(atMillis + 200, FaultKind.SLOW_LINK, writer, late, 50, 800));
+        steps.add(line(atMillis + 200, writingVerb(), writer, key, strict(), 20));
+        steps.add(listing(atMillis + 260 + random.nextInt(200), late));
+    }
+
+    /**
+     * Adds writes that wait on a slow link or at a paused node, and their repetition at another
+     * node. Some arrive just before their deadline, and their node is paused before they have a
+     * version. Soon after the client has given up, another one writes one of the keys.
+     */
+    private void addAbandonedWrites(List<PlanStep> steps, long atMillis, boolean mayPause) {
+        int node = random.nextInt(spec.nodes());
+        int other = (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
+        long linkMillis =
+                switch (random.nextInt(3)) {
+                    case 0 -> 2;
+                    case 1 -> SimBulkClient.DEADLINE_MILLIS - random.nextInt(4);
+                    default -> 1_500 + random.nextInt(3_500);
+                };
+        if (mayPause && linkMillis == 2) {
+            steps.add(pause(atMillis + 1, node, 2_000 + random.nextInt(3_000)));
+        } else if (mayPause && random.nextInt(2) == 0) {
+            steps.add(pause(atMillis + linkMillis + 1, node, 100 + random.nextInt(900)));
+        }
+
+        boolean strict = strict();
+        long againMillis = atMillis + SimBulkClient.GIVE_UP_MILLIS;
+        List<PlanStep.Request> first = new ArrayList<>();
+        List<PlanStep.Request> again = new ArrayList<>();
+        for (int i = random.nextInt(2) == 0 ? 1 : 2 + random.nextInt(10); i > 0; i--) {
+            Verb verb = writingVerb();
+            int key = random.nextInt(spec.keys());
+            first.add(line(atMillis, verb, node, key, strict, 20));
+            again.add(line(againMillis, verb, other, key, strict, 20));
+        }
+        PlanStep.Batch repetition =
+                new PlanStep.Batch(againMillis, other, again, new PlanStep.Impatience(0, null));
+        steps.add(
+                new PlanStep.Batch(
+                        atMillis, node, first, new PlanStep.Impatience(linkMillis, repetition)));
+
+        long laterMillis = againMillis + random.nextInt(200);
+        if (laterMillis <= spec.activeMillis()) {
+            int any = random.nextInt(spec.nodes());
+            steps.add(line(laterMillis, writingVerb(), any, first.getFirst().key(), strict(), 20));
+        }
+    }
+
+    private Verb writingVerb() {
+        return random.nextInt(2) == 0 ? Verb.DELETE : Verb.PUT;
+    }
+
+    private PlanStep pause(long atMillis, int node, long millis) {
+        long latest = Math.min(atMillis, spec.activeMillis());
+        return new PlanStep.Fault(latest, FaultKind.PAUSE, node, node, millis, 0);
     }
 
     /** Returns any time of the plan, or one shortly after a fault or a change of the ring. */
@@ -82,11 +159,11 @@ public final class BulkPlanGenerator {
         return Math.min(spec.activeMillis(), from + random.nextInt(3_000));
     }
 
-    private PlanStep listing(long atMillis) {
+    private PlanStep listing(long atMillis, int node) {
         int limit = Math.max(1, spec.keys() / (1 + random.nextInt(4))) + random.nextInt(2);
         return new PlanStep.Listing(
                 atMillis,
-                random.nextInt(spec.nodes()),
+                node,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
                 limit,
                 strict(),
@@ -103,11 +180,14 @@ public final class BulkPlanGenerator {
             Verb verb = draw == 0 ? Verb.GET : draw == 1 ? Verb.DELETE : Verb.PUT;
             int key = random.nextInt(spec.keys());
             int bytes = random.nextInt(10) == 0 ? SimulationPlan.LARGE_BYTES : 20;
-            lines.add(
-                    new PlanStep.Request(
-                            atMillis, nextId++, verb, node, key, strict, 0, bytes, 0, 0));
+            lines.add(line(atMillis, verb, node, key, strict, bytes));
         }
-        return new PlanStep.Batch(atMillis, node, lines);
+        return new PlanStep.Batch(atMillis, node, lines, null);
+    }
+
+    private PlanStep.Request line(
+            long atMillis, Verb verb, int node, int key, boolean strict, int bytes) {
+        return new PlanStep.Request(atMillis, nextId++, verb, node, key, strict, 0, bytes, 0, 0);
     }
 
     private boolean strict() {
