@@ -101,7 +101,7 @@ final class WriteDeadlines {
         Long deadline = now == null ? null : (Long) (now + allowed.toMillis());
         long harmlessFromNanos =
                 System.nanoTime()
-                        + allowed.plusMillis(CoordinatorOptions.MAX_DRIFT_MILLIS).toNanos();
+                        + allowed.plusMillis(CoordinatorOptions.MAX_DRIFT_MILLIS + 1).toNanos();
         NodeClient.Response answer;
         try {
             answer =
