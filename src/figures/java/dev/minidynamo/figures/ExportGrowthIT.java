@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.system.support.KeyFile;
+import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealCluster;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +31,22 @@ class ExportGrowthIT {
 
     @TempDir private Path folder;
 
-    private record Seconds(double ofImport, double ofExport) {}
+    private record Seconds(double ofImport, double ofExport) {
 
-    @Test
+        void report(KeyFile file) {
+            MEDIANS.add("import of " + file.keys() + " keys, warm, in s", ofImport);
+            MEDIANS.add("export of " + file.keys() + " keys, warm, in s", ofExport);
+        }
+    }
+
+    private static final Medians MEDIANS = new Medians();
+
+    @AfterAll
+    static void printMedians() {
+        MEDIANS.print();
+    }
+
+    @RepeatedTest(3)
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void tenTimesTheKeysTakeAtMostTwelveTimesAsLong() throws Exception {
         KeyFile small = KeyFile.write(folder, KEYS);
@@ -42,6 +57,8 @@ class ExportGrowthIT {
             }
             Seconds few = measure(cluster, small);
             Seconds many = measure(cluster, large);
+            few.report(small);
+            many.report(large);
             double ofImport = many.ofImport / few.ofImport;
             double ofExport = many.ofExport / few.ofExport;
             System.out.printf(
@@ -54,18 +71,10 @@ class ExportGrowthIT {
     }
 
     private static Seconds measure(RealCluster cluster, KeyFile file) throws Exception {
-        Seconds seconds =
-                new Seconds(file.importTo(cluster.url("n1")), file.exportFrom(cluster.url("n1")));
-        System.out.printf(
-                Locale.ROOT,
-                "FIGURE %,d keys: import %.1f s, export %.1f s%n",
-                file.keys(),
-                seconds.ofImport,
-                seconds.ofExport);
-        return seconds;
+        return new Seconds(file.importTo(cluster.url("n1")), file.exportFrom(cluster.url("n1")));
     }
 
-    @Test
+    @RepeatedTest(3)
     void singleRequestsGoOnDuringAnImport() throws Exception {
         KeyFile large = KeyFile.write(folder, 10 * KEYS);
         try (RealCluster cluster = LoadPlan.plan(3).jvmFlags("-Xmx600m").start()) {
@@ -76,7 +85,9 @@ class ExportGrowthIT {
             Process command = large.beginImport(cluster.url("n1"));
             while (command.isAlive()) {
                 LoadPlan.Measured singles = load.seconds(0, 10).run(cluster);
-                System.out.println("FIGURE during an import: " + singles);
+                MEDIANS.add(
+                        "p99 of ten seconds during an import, in ms",
+                        singles.bench().all().p99() / 1e3);
                 assertThat(singles.bench().errorCount()).isZero();
             }
             KeyFile.finish(command);

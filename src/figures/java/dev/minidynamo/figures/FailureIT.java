@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealCluster;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 /** What clients of the others see while one of three nodes is dead, paused, slow or returns. */
 @Tag("figures")
 class FailureIT {
+
+    private static final Medians MEDIANS = new Medians();
 
     private static final int WARM_UP_SECONDS = 120;
     private static final int OVERLOAD_WARM_UP_SECONDS = 15;
@@ -76,7 +81,7 @@ class FailureIT {
     }
 
     /** Each key is written once through n1, so its hints for n2 reach their limit. */
-    @Test
+    @RepeatedTest(3)
     void differentKeysAreWrittenUpToTheLimitOfHints() throws InterruptedException {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
             int keys = HintOptions.of(true, SyncMode.ALWAYS).maxHintsPerTarget() * 5 / 4;
@@ -85,15 +90,20 @@ class FailureIT {
             cluster.kill("n2");
             double idleBefore = idleCores(cluster);
             double dead = secondsToStore(cluster, load);
-            report("%,d keys: %.1f s with all nodes, %.1f s without n2", keys, whole, dead);
+            MEDIANS.add(keys + " different keys with all nodes, in s", whole);
+            MEDIANS.add(keys + " different keys without n2, in s", dead);
             reportHints(cluster);
-            report(
-                    "idle n1: %.3f cores without hints, %.3f with them",
-                    idleBefore, idleCores(cluster));
+            MEDIANS.add("cores of an idle node without hints", idleBefore);
+            MEDIANS.add("cores of an idle node with all its hints", idleCores(cluster));
             assertThat(cluster.json("n1", "/debug/hints").at("/per_target/0/overflowed").asLong())
                     .isPositive();
             assertThat(whole / dead).isGreaterThan(0.7);
         }
+    }
+
+    @AfterAll
+    static void printMedians() {
+        MEDIANS.print();
     }
 
     private static double secondsToStore(RealCluster cluster, LoadPlan load) {

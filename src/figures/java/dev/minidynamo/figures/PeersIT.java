@@ -6,14 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.cli.bench.ComparisonRatios;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.figures.PeerLoad.Speed;
 import dev.minidynamo.system.support.KeyFile;
+import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,21 +63,31 @@ class PeersIT {
             this(name, load, servers, new ArrayList<>(), new ArrayList<>());
         }
 
-        String row() {
-            long megabytes =
-                    servers.stream().mapToLong(server -> LoadPlan.resident(server.pid())).sum();
-            return "| %s | %s | %s | %,d MB |"
-                    .formatted(name, medians(writes), medians(reads), megabytes);
+        /** Reports the last round, beside that of Mini Dynamo. */
+        void report(Store ours) {
+            MEDIANS.add(name + ", writes per second", writes.getLast().perSecond());
+            MEDIANS.add(name + ", p99 of writes in ms", writes.getLast().p99Millis());
+            MEDIANS.add(name + ", reads per second", reads.getLast().perSecond());
+            MEDIANS.add(name + ", p99 of reads in ms", reads.getLast().p99Millis());
+            MEDIANS.add(
+                    name + ", memory in MB",
+                    servers.stream().mapToLong(server -> LoadPlan.resident(server.pid())).sum());
+            if (!equals(ours)) {
+                MEDIANS.add(
+                        "our writes beside " + name,
+                        ours.writes.getLast().perSecond() / writes.getLast().perSecond());
+                MEDIANS.add(
+                        "our reads beside " + name,
+                        ours.reads.getLast().perSecond() / reads.getLast().perSecond());
+            }
         }
+    }
 
-        private static String medians(List<Speed> runs) {
-            return "%,.0f | %.1f ms"
-                    .formatted(
-                            ComparisonRatios.median(
-                                    runs.stream().mapToDouble(Speed::perSecond).toArray()),
-                            ComparisonRatios.median(
-                                    runs.stream().mapToDouble(Speed::p99Millis).toArray()));
-        }
+    private static final Medians MEDIANS = new Medians();
+
+    @AfterAll
+    static void printMedians() {
+        MEDIANS.print();
     }
 
     @AfterEach
@@ -99,15 +110,13 @@ class PeersIT {
             for (Store store : stores) {
                 store.writes.add(store.load.measure(true, SECONDS));
                 store.reads.add(store.load.measure(false, SECONDS));
+                store.report(stores.getFirst());
             }
         }
-        System.out.println("| | Writes per second | p99 | Reads per second | p99 | Memory |");
-        System.out.println("|---|---|---|---|---|---|");
-        stores.forEach(store -> System.out.println(store.row()));
     }
 
     /** Both stores start empty and cold. etcd gets its largest transactions, from four clients. */
-    @Test
+    @RepeatedTest(ROUNDS)
     void manyKeysAreImportedAndExported() throws Exception {
         KeyFile file = KeyFile.write(folder, IMPORTED_KEYS);
         String etcd = "http://" + HOST + ":" + etcd().load.ports().getFirst();
@@ -125,19 +134,18 @@ class PeersIT {
                                 "file")
                         .redirectOutput(folder.resolve("etcd.txt").toFile())
                         .start());
-        String row = "| %s | %.1f s | %.1f s |%n";
-        System.out.printf(
-                Locale.ROOT,
-                row,
-                "etcd",
-                (stored - start) / 1e9,
-                (System.nanoTime() - stored) / 1e9);
+        double etcdExport = (System.nanoTime() - stored) / 1e9;
         stopAll();
-
         String ours = "http://" + HOST + ":" + miniDynamo().load.ports().getFirst();
         Thread.sleep(FIRST_START);
-        System.out.printf(
-                Locale.ROOT, row, "Mini Dynamo", file.importTo(ours), file.exportFrom(ours));
+        report("import", file.importTo(ours), (stored - start) / 1e9);
+        report("export", file.exportFrom(ours), etcdExport);
+    }
+
+    private static void report(String command, double ours, double etcd) {
+        MEDIANS.add(command + " of etcd, just started, in s", etcd);
+        MEDIANS.add(command + " of Mini Dynamo, just started, in s", ours);
+        MEDIANS.add("time of our " + command + " beside etcd", ours / etcd);
     }
 
     private static void storeInEtcd(String url) throws Exception {

@@ -2,8 +2,11 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealCluster;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -39,7 +42,14 @@ class CountsIT {
     private static final Pattern TIMED = Pattern.compile("^Name:\\s+node-n1\\n");
     private static final Pattern SLEPT = Pattern.compile("\\nvoluntary_ctxt_switches:\\s+(\\d+)");
 
-    @Test
+    private static final Medians MEDIANS = new Medians();
+
+    @AfterAll
+    static void printMedians() {
+        MEDIANS.print();
+    }
+
+    @RepeatedTest(3)
     void aWriteCostsFewSyncsRequestsAndBytes() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
             Counts before = counts(cluster);
@@ -48,7 +58,7 @@ class CountsIT {
                     "each write is in three logs",
                     () -> counts(cluster).since(before).records() >= 3 * OPERATIONS);
             Counts cost = counts(cluster).since(before);
-            System.out.println("FIGURE per write at 64 waiting: " + cost.per(OPERATIONS));
+            cost.report("write");
 
             // Each of the three replicas syncs; so 0.30 a write is 0.10 a record.
             assertThat(cost.syncs() / OPERATIONS).isLessThan(0.6);
@@ -61,7 +71,7 @@ class CountsIT {
             cluster.await(
                     "the reads are counted", () -> counts(cluster).since(reading).requests() > 0);
             Counts read = counts(cluster).since(reading);
-            System.out.println("FIGURE per read at 64 waiting: " + read.per(OPERATIONS));
+            read.report("read");
             assertThat(read.records()).isLessThan(OPERATIONS / 100.0);
             assertThat(read.requests() / OPERATIONS).isLessThan(2.3);
             assertThat(read.bytes() / OPERATIONS).isLessThan(2 * (24 + 100));
@@ -129,14 +139,11 @@ class CountsIT {
                     bytes - before.bytes);
         }
 
-        String per(double operations) {
-            return "syncs %.3f, records %.2f, requests %.2f, batches %.3f, bytes %.0f"
-                    .formatted(
-                            syncs / operations,
-                            records / operations,
-                            requests / operations,
-                            batches / operations,
-                            bytes / operations);
+        void report(String operation) {
+            MEDIANS.add("syncs per " + operation, syncs / OPERATIONS);
+            MEDIANS.add("requests between nodes per " + operation, requests / OPERATIONS);
+            MEDIANS.add("batches per " + operation, batches / OPERATIONS);
+            MEDIANS.add("bytes per " + operation, bytes / OPERATIONS);
         }
     }
 
