@@ -28,9 +28,9 @@ import picocli.CommandLine.ParseResult;
 
 import java.security.Security;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,26 +53,28 @@ import java.util.stream.Stream;
             "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
                 + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
                 + " and the environment over the file."
-        },
-        subcommands = {
-            AgentCommand.class,
-            DashboardCommand.class,
-            InitCommand.class,
-            PutCommand.class,
-            GetCommand.class,
-            DeleteCommand.class,
-            ExplainCommand.class,
-            ListCommand.class,
-            ExportCommand.class,
-            ImportCommand.class,
-            StatusCommand.class,
-            NodesCommand.class,
-            ScenarioCommand.class,
-            LessonsCommand.class,
-            BenchCommand.class,
-            AutoComplete.GenerateCompletion.class
         })
 public final class MainCommand extends AbstractServerCommand {
+
+    /** The commands, in the order of the help. */
+    private static final List<Class<?>> COMMANDS =
+            List.of(
+                    AgentCommand.class,
+                    DashboardCommand.class,
+                    InitCommand.class,
+                    PutCommand.class,
+                    GetCommand.class,
+                    DeleteCommand.class,
+                    ExplainCommand.class,
+                    ListCommand.class,
+                    ExportCommand.class,
+                    ImportCommand.class,
+                    StatusCommand.class,
+                    NodesCommand.class,
+                    ScenarioCommand.class,
+                    LessonsCommand.class,
+                    BenchCommand.class,
+                    AutoComplete.GenerateCompletion.class);
 
     /** The arguments that start a node or the lessons alone. */
     private static final Pattern NEEDS_OPTIMISING_COMPILER =
@@ -122,7 +124,7 @@ public final class MainCommand extends AbstractServerCommand {
             Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
         }
         try {
-            return commandLine(dashboard)
+            return commandLine(dashboard, args)
                     .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
         } catch (CommandException e) {
             return CommandErrorPrinter.print(e, ArgumentCharsetDecoder.writer(System.err));
@@ -148,19 +150,12 @@ public final class MainCommand extends AbstractServerCommand {
         return 0;
     }
 
-    /** Returns the Picocli command line with all commands and our error messages. */
-    static CommandLine commandLine(Class<?> dashboard) {
+    /** Returns the Picocli command line for these arguments, with our error messages. */
+    static CommandLine commandLine(Class<?> dashboard, String... args) {
         CommandLine line = new CommandLine(new MainCommand(dashboard));
+        commandsFor(args).forEach(line::addSubcommand);
         new FlagDefinitions(line.getCommandSpec()).addClusterFlags();
-        flags(line, "agent").addAgentFlags();
-        flags(line, "console").addDashboardFlags();
-        flags(line, "simulate").addLessonsFlags();
-        // Picocli passes this property of the servers, which accept Spring's flags, on to the
-        // others.
-        for (CommandLine command : line.getSubcommands().values()) {
-            boolean server = command.getCommand() instanceof AbstractServerCommand;
-            command.setUnmatchedArgumentsAllowed(server);
-        }
+        line.getSubcommands().values().forEach(MainCommand::complete);
         CommandErrorPrinter errorPrinter = new CommandErrorPrinter();
         line.setParameterExceptionHandler(errorPrinter);
         line.setExecutionExceptionHandler(errorPrinter);
@@ -179,11 +174,37 @@ public final class MainCommand extends AbstractServerCommand {
         line.registerConverter(Duration.class, DurationParser::parse);
         line.setAllowSubcommandsAsOptionParameters(true); // as in --data-dir=export
         line.setExpandAtFiles(false); // a key or a value may begin with an @
-        flags(line, "generate-completion")
-                .command()
-                .usageMessage()
-                .description("Print a completion script for bash and zsh.");
         return line;
+    }
+
+    /**
+     * Returns only the command that the first argument names, because Picocli takes long to read
+     * the options of all. The help, error messages and the completion script need all.
+     */
+    private static List<Class<?>> commandsFor(String... args) {
+        for (Class<?> command : COMMANDS) {
+            if (args.length > 0
+                    && args[0].equals(command.getAnnotation(Command.class).name())
+                    && command != AutoComplete.GenerateCompletion.class) {
+                return List.of(command);
+            }
+        }
+        return COMMANDS;
+    }
+
+    /** Adds to a command what its annotations do not say. */
+    private static void complete(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        switch (spec.name()) {
+            case "agent" -> new FlagDefinitions(spec).addAgentFlags();
+            case "console" -> new FlagDefinitions(spec).addDashboardFlags();
+            case "simulate" -> new FlagDefinitions(spec).addLessonsFlags();
+            case "generate-completion" ->
+                    spec.usageMessage().description("Print a completion script for bash and zsh.");
+            default -> {}
+        }
+        // Only the servers accept Spring's flags, but Picocli may pass this property on.
+        command.setUnmatchedArgumentsAllowed(command.getCommand() instanceof AbstractServerCommand);
     }
 
     /** Only the last command of a line runs, so nothing would obey the words before its name. */
@@ -206,10 +227,5 @@ public final class MainCommand extends AbstractServerCommand {
                                 .formatted(name, command.name()));
             }
         }
-    }
-
-    private static FlagDefinitions flags(CommandLine program, String command) {
-        CommandLine found = Objects.requireNonNull(program.getSubcommands().get(command));
-        return new FlagDefinitions(found.getCommandSpec());
     }
 }

@@ -54,7 +54,7 @@ abstract class CommandLineFixture {
     }
 
     int run(String... arguments) {
-        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class);
+        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class, arguments);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         return line.execute(CommandLineFlags.normalise(arguments));
