@@ -93,12 +93,25 @@ public final class MainCommand extends AbstractServerCommand {
         Locale.setDefault(Locale.ENGLISH);
         int status = execute(dashboard, args);
         if (status != RUNNING) {
+            if (!UnpackedProgramLoader.startsServer(args)) {
+                stopHttpClients();
+            }
             System.exit(status);
         } else if (Boolean.getBoolean("ends-when-up")) {
             // JvmClassCache and the Dockerfile set this. At the exit, Java lists the loaded
             // classes.
             System.exit(0);
         }
+    }
+
+    /**
+     * Ends the thread with which each of Java's HTTP clients waits for the network. It waits in
+     * native code, and Java delays its exit by 0.3 seconds for such a thread.
+     */
+    private static void stopHttpClients() {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .forEach(Thread::interrupt);
     }
 
     /** Whether the command moves many keys, and so competes for the processor with local nodes. */
