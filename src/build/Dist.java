@@ -1,8 +1,21 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+
+static final Path JAR = Path.of("target/mini-dynamo.jar");
+static final Path PACKAGE = Path.of("target/dist/mini-dynamo");
+
+/**
+ * Java accepts a class cache only if the jars have kept their times. jpackage copies files without
+ * their times, but dpkg-deb sets later times back to this one.
+ */
+static final long FILE_TIME_SECONDS = Instant.now().getEpochSecond();
 
 /**
  * Packs the jar with a Java of its own, by the JDK's jpackage; see the profile "dist" of pom.xml.
@@ -10,33 +23,74 @@ import java.util.stream.Stream;
 void main(String[] arguments) throws Exception {
     delete(Path.of("target/dist")); // jpackage refuses a folder that exists
     Path jars = Files.createDirectories(Path.of("target/dist/jar"));
-    Files.copy(Path.of("target/mini-dynamo.jar"), jars.resolve("mini-dynamo.jar"));
-    String jpackage = Path.of(System.getProperty("java.home"), "bin", "jpackage").toString();
+    Files.copy(JAR, jars.resolve("mini-dynamo.jar"));
 
     run(
-            jpackage,
+            tool("jpackage"),
             "@src/build/jpackage.options",
-            "@src/build/jlink.options",
-            "--type",
-            "app-image",
+            "@src/build/app-image.options",
             "--dest",
             "target/dist");
+    if (System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/bin/bash"))) {
+        addCommandCache();
+    }
     run("tar", "-czf", "target/mini-dynamo.tar.gz", "-C", "target/dist", "mini-dynamo");
     if (Files.exists(Path.of("/usr/bin/dpkg-deb"))) {
         run(
-                jpackage,
+                tool("jpackage"),
                 "@src/build/jpackage.options",
                 "--app-version",
                 arguments[0],
                 "--type",
                 "deb",
-                "--runtime-image",
-                "target/dist/mini-dynamo/lib/runtime",
+                "--app-image",
+                PACKAGE.toString(),
                 "--install-dir",
                 "/usr",
                 "--dest",
                 "target");
     }
+}
+
+/**
+ * Adds plain jars with a class cache, and a script that runs the commands from them. Servers still
+ * run from the packed jar, so that an upgrade of the package cannot break them.
+ */
+void addCommandCache() throws IOException, InterruptedException {
+    Path commands = PACKAGE.resolve("lib/commands");
+    run(
+            tool("java"),
+            "-Djarmode=tools",
+            "-jar",
+            JAR.toString(),
+            "extract",
+            "--destination",
+            commands.toString());
+    try (Stream<Path> files = Files.walk(commands)) {
+        for (Path file : files.toList()) {
+            Files.setLastModifiedTime(file, FileTime.from(FILE_TIME_SECONDS, TimeUnit.SECONDS));
+        }
+    }
+    run(
+            tool("java"),
+            "src/build/CommandCache.java",
+            commands.resolve("commands.jsa").toString(),
+            commands.resolve("mini-dynamo.jar").toString(),
+            PACKAGE.resolve("lib/runtime/bin/java").toAbsolutePath().toString(),
+            "-XX:+UseSerialGC");
+    Files.move(PACKAGE.resolve("bin/mini-dynamo"), PACKAGE.resolve("lib/mini-dynamo"));
+    install("mini-dynamo", PACKAGE.resolve("bin"));
+    install("with-cache", commands);
+}
+
+/** A download of the sources may have lost the permissions of a script. */
+void install(String script, Path folder) throws IOException {
+    Path copy = Files.copy(Path.of("src/build", script), folder.resolve(script));
+    Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
+}
+
+String tool(String name) {
+    return Path.of(System.getProperty("java.home"), "bin", name).toString();
 }
 
 void delete(Path folder) throws IOException {
@@ -53,6 +107,7 @@ void run(String... command) throws IOException, InterruptedException {
     ProcessBuilder program = new ProcessBuilder(command).inheritIO();
     program.environment()
             .put("DPKG_DEB_COMPRESSOR_TYPE", "gzip"); // most of it is compressed already
+    program.environment().put("SOURCE_DATE_EPOCH", String.valueOf(FILE_TIME_SECONDS));
     if (program.start().waitFor() != 0) {
         throw new IOException("failed: " + String.join(" ", command));
     }
