@@ -26,6 +26,10 @@ RUN sh mvnw --batch-mode -q -Dmaven.test.skip=true ${VERSION:+-Drevision=$VERSIO
 # A Java runtime with only the modules that the program uses.
 RUN jlink --add-modules java.se,jdk.management,jdk.unsupported --strip-java-debug-attributes --no-header-files --no-man-pages \
         --compress zip-6 --output /java
+# The commands have a cache of their own. It is only valid with the options in docker/mini-dynamo, and with the jars' times.
+RUN mkdir /app /commands && cp -a /layers/*/. /app && install -m 0755 src/build/with-cache /commands \
+    && java src/build/CommandCache.java /commands/commands.jsa /app/mini-dynamo.jar \
+        /java/bin/java -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED
 
 
 # The operating system of the Java image, without Java.
@@ -46,7 +50,8 @@ COPY --from=build /layers/dependencies/ ./
 COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./
 COPY --from=build /layers/application/ ./
-# Java's cache of loaded classes, which halves the work of a start. It is only valid with the same Java options.
+COPY --from=build /commands/ ./
+# Java's cache of loaded classes, which halves the work of a server's start. It is only valid with the same Java options.
 # Without -XX:-AOTAdapterCaching it would contain machine code for the processor of the build.
 RUN java -XX:ActiveProcessorCount=2 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
         -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
