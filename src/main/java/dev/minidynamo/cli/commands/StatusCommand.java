@@ -108,7 +108,10 @@ public final class StatusCommand extends AbstractRingCommand {
                 }
                 return nodes;
             }
-            String reason = response == null ? null : FailoverClient.wrongServerFor(get(RING_OF_NODE), response);
+            String reason =
+                    response == null
+                            ? null
+                            : FailoverClient.wrongServerFor(get(RING_OF_NODE), response);
             mismatch = reason == null ? mismatch : url + " (" + reason + ")";
         }
         if (mismatch != null) {
