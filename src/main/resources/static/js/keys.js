@@ -1,45 +1,77 @@
 // The page Keys works without this file. It keeps the page up to date, and guards what the user has entered.
+import { on } from "./bus.js";
+import { startForms } from "./forms.js";
 import { clock, renew } from "./part.js";
+import { follow } from "./stream.js";
 import { startTheme } from "./theme.js";
 
-const RENEW_EVERY_MILLIS = 2_000;
 const RENEW_JOB_EVERY_MILLIS = 400;
+
+/** The heads of the columns are not among these, because the event stream updates them. */
+const LIST_PARTS = ["list-header", "jobs", "list-summary", "list-rows", "list-room", "list-below"];
 
 /** No node can take a larger value. The dashboard would refuse the whole form, with the user's text. */
 const MAX_FILE_BYTES = 7 * 2 ** 20;
 
+const { list, renew: copies, seen } = document.body.dataset;
+
 startTheme();
-localMoments();
-scheduleRenewal();
+startForms();
+localMoments(document);
+on("fetched", localMoments);
+on("fetched", (page) => page.querySelectorAll("[data-keyed]").forEach(alignChildren));
+if (list) keepUpToDate(list, LIST_PARTS);
+if (document.querySelector("#key-copies")) keepUpToDate(seen ? `${copies}&${seen}` : copies, ["key-copies"]);
+followJob();
+follow(() => list && renew(list, "list-head", ...LIST_PARTS), { reloads: false }); // a reload would lose the editor's text
 showOpenRow();
 const editor = document.querySelector("form#editor");
 if (editor) guard(editor);
 
-/** Replaces each time in UTC by the browser's own. */
-function localMoments() {
-  for (const time of document.querySelectorAll("time[data-moment]")) {
+/**
+ * Replaces each time in UTC by the browser's own.
+ * @param {Document} page
+ */
+function localMoments(page) {
+  for (const time of page.querySelectorAll("time[data-moment]")) {
     const millis = Number(time.dataset.moment);
     const date = "date" in time.dataset ? `${new Date(millis).toLocaleDateString("sv")} ` : "";
-    if (time.textContent !== date + clock(millis)) time.textContent = date + clock(millis);
+    time.textContent = date + clock(millis);
   }
 }
 
-function scheduleRenewal() {
-  setTimeout(renewParts, document.querySelector("#running") ? RENEW_JOB_EVERY_MILLIS : RENEW_EVERY_MILLIS);
+/**
+ * Renews parts after each message of the event stream, which a hidden page does not get. The dashboard decides when the nodes count.
+ * @param {string} address
+ * @param {string[]} places
+ */
+function keepUpToDate(address, places) {
+  let loading = false;
+  const refresh = async () => {
+    if (loading) return;
+    loading = true;
+    await renew(address, ...places).catch(() => {}); // the stream reports that the dashboard is gone
+    loading = false;
+  };
+  for (const news of ["snapshot", "delta"]) on(news, refresh);
 }
 
-/** The list is not renewed, because the nodes would go through all their keys each time. */
-async function renewParts() {
-  const { renew: address, seen } = document.body.dataset;
-  try {
-    if (document.querySelector("#running")) await renew(location.href, "cluster-health", "job");
-    else if (!document.hidden) await renew(seen ? `${address}&${seen}` : address, "cluster-health", "key-copies");
-    localMoments();
-  } catch {
-    document.querySelector(".health").dataset.level = "lost";
-    document.querySelector(".lede").textContent = "The dashboard does not answer.";
-  }
-  scheduleRenewal();
+/**
+ * Adds and removes children of the shown element by their ids. Each other child then stays the same element, and keeps the focus.
+ * @param {HTMLElement} wanted
+ */
+function alignChildren(wanted) {
+  const shown = document.getElementById(wanted.id);
+  if (!shown) return;
+  const children = [...wanted.children];
+  wanted.replaceChildren(...children);
+  for (const old of [...shown.childNodes]) if (!children.some(({ id }) => id === old.id)) old.remove();
+  children.forEach((child, i) => shown.children[i]?.id !== child.id && shown.insertBefore(child.cloneNode(true), shown.children[i] ?? null));
+}
+
+function followJob() {
+  if (!document.querySelector("#running")) return;
+  setTimeout(() => renew(location.href, "job").then(followJob, followJob), RENEW_JOB_EVERY_MILLIS);
 }
 
 function showOpenRow() {
@@ -58,9 +90,7 @@ function guard(form) {
   form.addEventListener("submit", () => (unsaved = false));
   addEventListener("beforeunload", (event) => unsaved && event.preventDefault());
   // A download in this tab would count as leaving the page.
-  for (const link of document.querySelectorAll(".download, #export")) {
-    link.addEventListener("click", () => (link.target = unsaved ? "_blank" : ""));
-  }
+  document.addEventListener("click", ({ target }) => target.closest(".download, #export")?.setAttribute("target", unsaved ? "_blank" : ""));
   followFile(form);
   const name = form.querySelector("#key-name");
   name?.focus();

@@ -33,6 +33,7 @@ export async function renew(url, ...places) {
   const answer = await fetch(url, { signal: AbortSignal.timeout(PATIENCE) });
   if (!answer.ok) throw new Error(`Status ${answer.status}`);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+  tell("fetched", page);
   for (const place of places) {
     if (page.getElementById(place)) change(document.getElementById(place), page.getElementById(place));
   }

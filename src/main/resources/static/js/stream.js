@@ -21,10 +21,12 @@ let retry;
 let state = "static";
 let changing = false;
 let renewMembers;
+let mayReload;
 
-// "whenMembersChange" renews the parts of the page that name the nodes.
-export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "console-mode", "links", "actions")) {
+// "whenMembersChange" renews the parts of the page that name the nodes. With "reloads" false, the page never reloads instead.
+export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "console-mode", "links", "actions"), { reloads = true } = {}) {
   renewMembers = whenMembersChange;
+  mayReload = reloads;
   document.getElementById("stream").hidden = false;
   show("connecting");
   if (!document.hidden) connect();
@@ -61,8 +63,8 @@ function connect() {
 
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
-  if (all.values.page !== document.body.dataset.page) location.reload();
   apply(all.values);
+  if (all.values.page !== document.body.dataset.page) mayReload ? location.reload() : changeMembers();
   tell("snapshot", all);
 }
 

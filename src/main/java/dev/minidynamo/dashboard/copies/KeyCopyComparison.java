@@ -9,12 +9,15 @@ import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -172,6 +175,15 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
                 .toList();
     }
 
+    /** Returns the copy with the newest write; of siblings, one that lacks no value comes first. */
+    public Optional<CellPreview> newestCopy() {
+        return holdings.stream()
+                .flatMap(holding -> Stream.ofNullable(holding.copy))
+                .max(
+                        Comparator.comparing(CellPreview::version, LastWriteWinsRule::compare)
+                                .thenComparing(copy -> !copy.unreadable() && !isReplaced(copy)));
+    }
+
     /** Whether an owner is known to lack a write. */
     public boolean differs() {
         return holdings.stream()
@@ -193,7 +205,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
     }
 
     /** Whether the newest known write of the key is a delete, or has expired. */
-    boolean isGone() {
+    public boolean isGone() {
         List<CellPreview> cells = readableCells();
         return !cells.isEmpty() && cells.stream().noneMatch(cell -> hasValue(cell, cells));
     }

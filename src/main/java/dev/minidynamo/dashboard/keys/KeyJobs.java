@@ -52,7 +52,7 @@ public class KeyJobs {
         if (running().size() >= MAX_RUNNING) {
             throw new KeysException(
                     MAX_RUNNING
-                            + " imports or deletions are running. Try again when one has ended.");
+                            + " imports or deletions were running. Try again when one has ended.");
         }
         KeyJob job = new KeyJob(id, title, list);
         Supplier<KeyJob.Result> work = prepare.apply(job);

@@ -1,12 +1,14 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderQuery;
 
@@ -16,8 +18,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -31,16 +35,24 @@ public class KeyListService {
     /** Enough for the largest index, and short enough to do without a node that has just hung. */
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The time for reading the keys of a page on which the nodes disagree. */
-    private static final Duration CHECK_TIME = Duration.ofSeconds(1);
-
     private static final String NOT_COUNTED =
-            "Too few nodes can count their keys, perhaps because they have an older version, so the"
+            "Too few nodes could count their keys, perhaps because of an older version, so the"
                     + " list has no folders.";
+
+    /** What the nodes have answered to one query. */
+    private static final class Answers {
+        final Map<String, KeyFolderPage> pages = new ConcurrentHashMap<>();
+        final Queue<Duration> times = new ConcurrentLinkedQueue<>();
+        final Set<String> refusing = ConcurrentHashMap.newKeySet();
+
+        /** Whether a node has not counted, but may do so if it is asked again. */
+        volatile boolean failed;
+    }
 
     private final ClusterPoller poller;
     private final NodeClient http;
     private final KeysService keys;
+    private final KeyListCache cache = new KeyListCache(System::nanoTime);
 
     KeyListService(ClusterPoller poller, NodeClient http, KeysService keys) {
         this.poller = poller;
@@ -48,52 +60,85 @@ public class KeyListService {
         this.keys = keys;
     }
 
-    /** Returns a page; throws a {@link KeysException} if no node answers. */
+    /** Counts a page now; throws a {@link KeysException} if no node answers. */
     public KeyListing list(KeysAddress address) {
-        KeyFolderQuery query =
-                new KeyFolderQuery(
-                        new String(address.prefix().bytes(), StandardCharsets.ISO_8859_1),
-                        new String(address.pattern().bytes(), StandardCharsets.ISO_8859_1),
-                        KeyListing.nameOf(address.cursor()),
-                        ROWS_PER_PAGE + 1);
-        ClusterSnapshot snapshot = poller.snapshot();
-        Map<String, KeyFolderPage> pages = new ConcurrentHashMap<>();
-        Set<String> refusing = ConcurrentHashMap.newKeySet();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            snapshot.running()
-                    .forEach(node -> threads.execute(() -> ask(node, query, pages, refusing)));
-        }
-        boolean quorum = hasEveryWrite(snapshot, pages.keySet());
-        if (pages.isEmpty() || (!quorum && !refusing.isEmpty())) {
-            return keys.list(query, address.cursor(), NOT_COUNTED);
-        }
-        // Hints can have writes that all of these nodes lack.
-        boolean noHints = pages.keySet().stream().allMatch(node -> snapshot.hintsFor(node) == 0);
-        KeyListing listing =
-                KeyListing.of(
-                        query, pages, quorum && noHints, quorum ? "" : KeysService.BELOW_QUORUM);
-        long deadline = System.nanoTime() + CHECK_TIME.toNanos();
-        return listing.without(row -> quorum && System.nanoTime() < deadline && isDeleted(row));
+        return count(address).listing();
     }
 
-    private void ask(
-            NodeSnapshot node,
-            KeyFolderQuery query,
-            Map<String, KeyFolderPage> pages,
-            Set<String> refusing) {
+    /** Like {@link #count}, but returns the last count unless a new one is due. */
+    Count sharedCount(KeysAddress address) {
+        Count last = cache.reuse(query(address), KeyListCache.State.of(poller.snapshot()));
+        return last == null ? count(address) : last;
+    }
+
+    /** Like {@link #list}, with the time of the count. */
+    Count count(KeysAddress address) {
+        KeyFolderQuery query = query(address);
+        try {
+            Count count = count(query, address.cursor(), poller.snapshot());
+            cache.put(query, count);
+            return count;
+        } catch (RuntimeException e) {
+            cache.remove(query);
+            throw e;
+        }
+    }
+
+    private static KeyFolderQuery query(KeysAddress address) {
+        return new KeyFolderQuery(
+                new String(address.prefix().bytes(), StandardCharsets.ISO_8859_1),
+                new String(address.pattern().bytes(), StandardCharsets.ISO_8859_1),
+                KeyListing.nameOf(address.cursor()),
+                ROWS_PER_PAGE + 1);
+    }
+
+    private Count count(KeyFolderQuery query, String cursor, ClusterSnapshot snapshot) {
+        long atMillis = System.currentTimeMillis();
+        Answers answers = new Answers();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            snapshot.running().forEach(node -> threads.execute(() -> ask(node, query, answers)));
+        }
+        Set<String> counted = answers.pages.keySet();
+        boolean quorum = hasEveryWrite(snapshot, counted);
+        KeyListing listing;
+        Duration cost;
+        if (counted.isEmpty() || (!quorum && !answers.refusing.isEmpty())) {
+            long start = System.nanoTime();
+            listing = keys.list(query, cursor, NOT_COUNTED);
+            cost = Duration.ofNanos(System.nanoTime() - start);
+        } else {
+            // Hints can have writes that all of these nodes lack.
+            boolean noHints = counted.stream().allMatch(node -> snapshot.hintsFor(node) == 0);
+            String caveat = quorum ? "" : KeysService.BELOW_QUORUM;
+            listing = KeyListing.of(query, answers.pages, quorum && noHints, caveat);
+            // A node that hangs for a moment does not stop the updates for ten times as long.
+            cost = answers.times.stream().sorted().toList().get(counted.size() / 2);
+        }
+        return new Count(
+                listing.withValues(keys.compare(listing.keys(), snapshot)),
+                atMillis,
+                cost,
+                answers.failed ? null : KeyListCache.State.of(snapshot));
+    }
+
+    private void ask(NodeSnapshot node, KeyFolderQuery query, Answers answers) {
         Body body = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query));
+        long start = System.nanoTime();
         try {
             Response answer =
                     http.send(
                             "POST", node.view().address(), "/copies/folders", body, COUNT_TIMEOUT);
             KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
-            if (page == null) {
-                refusing.add(node.id());
+            if (page != null) {
+                answers.pages.put(node.id(), page);
+                answers.times.add(Duration.ofNanos(System.nanoTime() - start));
+            } else if (KeyClient.isUnavailable(answer.status())) {
+                answers.failed = true;
             } else {
-                pages.put(node.id(), page);
+                answers.refusing.add(node.id());
             }
         } catch (IOException noAnswer) {
-            // The page shows that this node has not counted.
+            answers.failed = true;
         }
     }
 
@@ -103,22 +148,5 @@ public class KeyListService {
                 .allMatch(list ->
                         list.owners().stream().filter(id -> !nodes.contains(id.value())).count()
                                 < snapshot.config().w());
-    }
-
-    /** A node that has missed a delete still counts the key, so the key is read. */
-    private boolean isDeleted(KeyListing.Row row) {
-        boolean disputed =
-                !row.folder()
-                        && row.count().shares().values().stream()
-                                .anyMatch(share -> share.keys() != share.owned());
-        try {
-            if (!disputed) {
-                return false;
-            }
-            StoredKey read = keys.read(row.key());
-            return read.values().isEmpty() && keys.unreadWrite(read) == null;
-        } catch (KeysException e) {
-            return false;
-        }
     }
 }

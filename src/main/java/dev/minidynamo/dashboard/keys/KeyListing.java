@@ -1,7 +1,10 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.KeyFolderPage;
@@ -38,6 +41,7 @@ public record KeyListing(
      * A folder or a key, whose visible text is {@code parent} followed by {@code name}.
      *
      * @param expiresAtMillis {@link Cell#NEVER} for a folder, or if it is not known
+     * @param values the beginnings of a key's values; none if no node has reported them
      */
     public record Row(
             EncodedKey key,
@@ -45,7 +49,8 @@ public record KeyListing(
             String parent,
             String name,
             KeyCount count,
-            long expiresAtMillis) {
+            long expiresAtMillis,
+            List<ValueLabel> values) {
 
         static Row of(
                 String bytes, boolean folder, String prefix, KeyCount count, long expiresAtMillis) {
@@ -58,8 +63,21 @@ public record KeyListing(
                             .collect(Collectors.joining());
             String name = key.visible().substring(parent.length());
             return name.isEmpty()
-                    ? new Row(key, folder, "", parent, count, expiresAtMillis)
-                    : new Row(key, folder, parent, name, count, expiresAtMillis);
+                    ? new Row(key, folder, "", parent, count, expiresAtMillis, List.of())
+                    : new Row(key, folder, parent, name, count, expiresAtMillis, List.of());
+        }
+
+        private Row withValuesOf(CellPreview copy) {
+            boolean hasText =
+                    copy.unreadable()
+                            || copy.alive().stream()
+                                    .allMatch(value -> value.text() != null || value.bytes() == 0);
+            // The usual label of such a value is its size, which has a column of its own here.
+            List<ValueLabel> labels =
+                    hasText
+                            ? ValueLabel.of(copy)
+                            : List.of(new ValueLabel("binary or large", false));
+            return new Row(key, folder, parent, name, count, expiresAtMillis, labels);
         }
     }
 
@@ -177,12 +195,25 @@ public record KeyListing(
         }
     }
 
-    KeyListing without(Predicate<Row> gone) {
-        return new KeyListing(rows.stream().filter(gone.negate()).toList(), total, next, caveat);
+    /** Returns the keys of the rows that are no folders. */
+    List<Key> keys() {
+        return rows.stream().filter(row -> !row.folder).map(row -> row.key.key()).toList();
     }
 
-    /** Returns the number of keys of the largest folder on this page, and at least 1. */
-    public long mostKeys() {
-        return rows.stream().mapToLong(row -> row.count.tally().keys()).reduce(1, Math::max);
+    /**
+     * Gives each key the values of its newest copy. Leaves out a deleted key, which a node that has
+     * missed the delete still counts.
+     */
+    KeyListing withValues(Map<Key, KeyCopyComparison> copies) {
+        List<Row> shown = new ArrayList<>();
+        for (Row row : rows) {
+            KeyCopyComparison key = row.folder ? null : copies.get(row.key.key());
+            if (key == null) {
+                shown.add(row);
+            } else if (!key.isGone()) {
+                shown.add(key.newestCopy().map(row::withValuesOf).orElse(row));
+            }
+        }
+        return new KeyListing(shown, total, next, caveat);
     }
 }

@@ -7,6 +7,7 @@ import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
+import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
 import dev.minidynamo.store.model.Key;
 
@@ -22,6 +23,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Controller;
+import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -32,6 +34,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 
 /**
  * Serves the page Keys, its forms and its downloads. A change that succeeds redirects to the page;
@@ -101,7 +104,13 @@ class KeysPageController {
         return KeysPageFrame.redirect(frame.address().toString());
     }
 
-    /** Returns the parts that the page's script keeps up to date. They need no listing. */
+    /** Returns the list for the page's script, with a count that all visitors share. */
+    @GetMapping("/keys/list")
+    ModelAndView list() {
+        return withList("parts/key-list :: list", frame.address(), lists::sharedCount);
+    }
+
+    /** Returns what each node has of the open key, for the page's script. */
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
         return withCopies(frame.view("parts/keys"), frame.address().key(), seen);
@@ -205,7 +214,7 @@ class KeysPageController {
         String key = stored.key().visible();
         UnreadWrite elsewhere = keys.unreadWrite(stored);
         if (stored.values().isEmpty() && elsewhere == null) {
-            return frame.done(address.closed().toString(), true, key + " has no value any more.");
+            return frame.done(address.closed().toString(), true, key + " had no value any more.");
         }
         if (hasNews(stored, elsewhere, form)) {
             return conflict(address, stored, form, elsewhere);
@@ -232,7 +241,7 @@ class KeysPageController {
         } else if (stored.values().isEmpty()) {
             text = "This key was deleted or has expired since you opened it. ";
         } else if (form.seen().isEmpty()) {
-            text = "This key already has a value. ";
+            text = "This key already had a value. ";
         } else {
             text = "This key was written since you opened it. ";
         }
@@ -262,22 +271,34 @@ class KeysPageController {
     private ModelAndView page(KeysAddress address, @Nullable StoredKey stored) {
         EncodedKey key = address.key();
         ModelAndView page =
-                frame.view("keys")
-                        .addObject("address", address)
-                        .addObject("prefixParts", KeyPart.of(address.prefix()))
+                withList("keys", address, lists::count)
                         .addObject("keyParts", key == null ? null : KeyPart.of(key))
-                        .addObject("stored", stored)
-                        .addObject("jobs", jobs.running());
-        try {
-            KeyListing listing = lists.list(address);
-            page.addObject("listing", listing);
-            if (address.view() == KeysAddress.View.DELETE_FOLDER) {
+                        .addObject("stored", stored);
+        if (address.view() == KeysAddress.View.DELETE_FOLDER
+                && page.getModel().get("listing") instanceof KeyListing listing) {
+            try {
                 page.addObject("toDelete", folders.count(address.prefix(), listing));
+            } catch (KeysException e) {
+                page.addObject("notice", new Notice(false, e.sentence()));
             }
-        } catch (KeysException e) {
-            page.addObject("listProblem", e.sentence());
         }
         return withCopies(page, key, stored == null ? null : stored.versions());
+    }
+
+    private ModelAndView withList(
+            String template, KeysAddress address, Function<KeysAddress, Count> counter) {
+        ModelMap list = new ModelMap("address", address);
+        try {
+            Count count = counter.apply(address);
+            list.addAttribute("listing", count.listing())
+                    .addAttribute("countedAt", count.atMillis());
+        } catch (KeysException e) {
+            list.addAttribute("listProblem", e.sentence());
+        }
+        return frame.view(template)
+                .addAllObjects(list)
+                .addObject("prefixParts", KeyPart.of(address.prefix()))
+                .addObject("jobs", jobs.running());
     }
 
     private ModelAndView withCopies(

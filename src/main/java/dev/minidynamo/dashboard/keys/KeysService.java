@@ -20,9 +20,11 @@ import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
@@ -33,11 +35,14 @@ import tools.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Sends the requests of the page Keys to the nodes. The methods throw a {@link KeysException} if no
@@ -63,7 +68,7 @@ public class KeysService {
     private record MultipleChoices(List<SiblingValue> values) {}
 
     static final String BELOW_QUORUM =
-            "Too few nodes answer for the usual read, so this may be old or incomplete.";
+            "Too few nodes answered for the usual read, so this may be old or incomplete.";
 
     private final ClusterPoller poller;
     private final NodeClient http;
@@ -103,7 +108,9 @@ public class KeysService {
         }
         String node = answer.server().name();
         if (answer.inOlderForm()) {
-            caveat = (node + " has an older version, whose reads repair copies. " + caveat).strip();
+            caveat =
+                    (node + " read this with an older version, which repairs copies. " + caveat)
+                            .strip();
         }
         List<StoredValue> values =
                 switch (answer.status()) {
@@ -172,8 +179,16 @@ public class KeysService {
     }
 
     private KeyCopyComparison compare(EncodedKey key, ClusterSnapshot snapshot) {
-        CopyPoller copies = new CopyPoller(http); // not the live table's, which would get a row
-        copies.choose(key.key());
+        return Objects.requireNonNull(compare(List.of(key.key()), snapshot).get(key.key()));
+    }
+
+    /** Asks each node that answers for its own copies of some keys, which repairs none of them. */
+    Map<Key, KeyCopyComparison> compare(List<Key> keys, ClusterSnapshot snapshot) {
+        if (keys.isEmpty()) {
+            return Map.of();
+        }
+        CopyPoller copies = new CopyPoller(http); // not the live table's, which would get rows
+        keys.forEach(copies::choose);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             snapshot.nodes().stream()
                     .filter(NodeSnapshot::answering)
@@ -182,15 +197,18 @@ public class KeysService {
                             threads.execute(
                                     () -> copies.poll(node.id(), node.address(), COPIES_TIMEOUT)));
         }
-        return copies.assemble(snapshot.shown().ids(), snapshot.ring(), System.currentTimeMillis())
-                .compare(key.key(), snapshot.ring());
+        ClusterCopies all =
+                copies.assemble(
+                        snapshot.shown().ids(), snapshot.ring(), System.currentTimeMillis());
+        return keys.stream()
+                .collect(Collectors.toMap(key -> key, key -> all.compare(key, snapshot.ring())));
     }
 
     /** Passes the lines of an export to {@code output}; see {@link KeyExport}. */
     public void export(EncodedKey prefix, Consumer<KeyLine> output) {
         if (!exports.tryAcquire()) {
             throw new KeysException(
-                    MAX_EXPORTS + " exports are running. Try again when one has ended.");
+                    MAX_EXPORTS + " exports were running. Try again when one has ended.");
         }
         try {
             new KeyExport(patientClient(), KeyQuery.NONE).run(prefix.bytes(), output);
@@ -238,14 +256,14 @@ public class KeysService {
         String meaning =
                 switch (answer.status()) {
                     case HTTP_UNAUTHORIZED ->
-                            "The nodes do not accept the API token of this dashboard.";
+                            "The nodes did not accept the API token of this dashboard.";
                     case HTTP_ENTITY_TOO_LARGE -> "The value is too large.";
-                    case INSUFFICIENT_STORAGE -> "The nodes have no room for this.";
+                    case INSUFFICIENT_STORAGE -> "The nodes had no room for this.";
                     default ->
                             open
                                     ? "Too few nodes have confirmed the change, but it may still"
                                             + " take effect."
-                                    : "The cluster cannot do this now.";
+                                    : "The cluster could not do this.";
                 };
         return new KeysException(
                 meaning
@@ -257,6 +275,6 @@ public class KeysService {
 
     static KeysException failure(ClientException failure) {
         boolean unreachable = failure.kind() == ClientException.Kind.UNREACHABLE;
-        return new KeysException(unreachable ? "No node answers." : failure.sentence());
+        return new KeysException(unreachable ? "No node answered." : failure.sentence());
     }
 }

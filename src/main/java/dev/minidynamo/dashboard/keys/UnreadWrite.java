@@ -49,11 +49,7 @@ public record UnreadWrite(String version, String sentence) {
         String what = label.literal() ? "“" + label.text() + "”" : label.text();
         return new UnreadWrite(
                 version,
-                "%s %s a newer write of this key, which %s has not read: %s."
-                        .formatted(
-                                DisplayFormat.list(nodes),
-                                nodes.size() == 1 ? "has" : "have",
-                                read.node(),
-                                what));
+                "%s had a newer write of this key, which %s had not read: %s."
+                        .formatted(DisplayFormat.list(nodes), read.node(), what));
     }
 }

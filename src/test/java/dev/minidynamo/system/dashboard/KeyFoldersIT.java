@@ -161,7 +161,7 @@ class KeyFoldersIT {
                             assertThat(cluster.put("n1", "split/" + key + "?w=1", "cake"))
                                     .isEqualTo(204));
             cluster.send("DELETE", cluster.url("n2") + "/kv/split/gone", null);
-            String question = "n1 has a newer write of this key, which n2 has not read: “cake”.";
+            String question = "n1 had a newer write of this key, which n2 had not read: “cake”.";
 
             page.reload();
             seen(page.locator("#key-list tbody a"))

@@ -205,7 +205,7 @@ class KeysPageIT {
         String formatted =
                 "{\n  \"id\": 3110000000000000000001,\n  \"rate\": 1.10,\n  \"plan\": \"free\"\n}";
         seen(editor()).hasValue(formatted);
-        seen(page.locator("#key-expiry option:checked")).hasText("as before, in 6 d");
+        seen(page.locator("#key-expiry option:checked")).hasText("as before");
 
         editor().fill(formatted.replace("free", "tëam"));
         save("Saved.");
@@ -224,7 +224,7 @@ class KeysPageIT {
         page.locator("#delete").click();
         seen(page.locator(".deletion")).containsText("Delete user/310/profile?");
         assertThat(violations(page)).isEmpty();
-        page.getByText("Cancel").click();
+        page.locator(".deletion").getByText("Cancel").click();
         rows().getByText("user/311/name").click();
         page.locator("#delete").click();
         page.locator("#delete-confirmed").click();
@@ -330,7 +330,7 @@ class KeysPageIT {
         page.locator("#new-key").click();
         seen(page.locator("#key-name")).isFocused();
         page.locator("#key-name").fill("twin");
-        save("This key already has a value.");
+        save("This key already had a value.");
 
         byte[] file = new byte[1 << 20];
         file[7] = -1;
@@ -342,7 +342,7 @@ class KeysPageIT {
         save("The value is too large.");
         page.locator("#key-file").setInputFiles(new FilePayload("a.pdf", "application/pdf", file));
         page.locator("#key-name").fill("twin");
-        save("This key already has a value.");
+        save("This key already had a value.");
         seen(page.locator(".kept")).containsText("a.pdf, 1.0 MiB");
         open("new");
         page.locator("#key-name").fill("new/file");
@@ -527,7 +527,7 @@ class KeysPageIT {
                 Socket _ = stalledExport()) {
             open("prefix=twin");
             page.locator("#export").click();
-            seen(message()).containsText("2 exports are running");
+            seen(message()).containsText("2 exports were running");
 
             cluster.kill("n3");
 
@@ -540,7 +540,7 @@ class KeysPageIT {
         seen(message()).containsText("may be old or incomplete");
         seen(rows()).hasCount(5);
         editor().fill("my text");
-        save("The cluster cannot do this now. n1 says:");
+        save("The cluster could not do this. n1 says:");
         seen(editor()).hasValue("my text");
         assertThat(cluster.log("agent")).doesNotContain("Exception");
     }

@@ -30,6 +30,7 @@ import org.springframework.web.servlet.view.RedirectView;
 import org.springframework.web.util.UrlPathHelper;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The actions of {@link ControlController} for clients that ask for HTML, such as forms without
@@ -39,6 +40,10 @@ import java.util.Map;
 @Controller
 @RequestMapping(path = "/control", produces = MediaType.TEXT_HTML_VALUE)
 class ControlFormController {
+
+    /** The addresses that the field {@code from} may have. */
+    private static final Pattern ORIGINS =
+            Pattern.compile(BigScreenController.PAGE + "|keys(\\?[\\w%&=.*-]*)?");
 
     private final ControlController actions;
     private final ControlService control;
@@ -56,7 +61,7 @@ class ControlFormController {
     @PostMapping("/nodes/{id}/{action}")
     ModelAndView act(@PathVariable String id, @PathVariable String action) {
         if (!isConfirmed() && control.stopsWrites(id, NodeProcessControl.Action.of(action))) {
-            return confirmation("Without " + id, action + " " + id, Map.of());
+            return confirmation("Without " + id, action + " " + id, Map.of("from", origin()));
         }
         return done(actions.act(id, action));
     }
@@ -171,7 +176,9 @@ class ControlFormController {
     private ModelAndView confirmation(String after, String action, Map<String, String> fields) {
         return new ModelAndView(
                 "confirm",
-                Map.of("after", after, "action", action, "fields", fields, "home", home()));
+                Map.of(
+                        "after", after, "action", action, "fields", fields, "home", home(),
+                        "origin", origin()));
     }
 
     private ModelAndView done(ControlController.Done result) {
@@ -180,9 +187,13 @@ class ControlFormController {
 
     private ModelAndView backToPage(Notice notice) {
         RequestContextUtils.getOutputFlashMap(request).put("notice", notice);
+        return redirect(origin());
+    }
+
+    /** Returns the page that has sent the form, relative to the main page. */
+    private String origin() {
         String from = request.getParameter("from");
-        boolean known = BigScreenController.PAGE.equals(from) || "keys".equals(from);
-        return redirect(known ? from : "#nodes");
+        return from != null && ORIGINS.matcher(from).matches() ? from : "#nodes";
     }
 
     private ModelAndView redirect(String target) {
