@@ -20,6 +20,7 @@ startForms();
 localMoments(document);
 on("fetched", localMoments);
 on("fetched", (page) => page.querySelectorAll("[data-keyed]").forEach(alignChildren));
+on("acted", (form) => form.closest(".job") && removeResult(form.closest(".job")));
 if (list) keepUpToDate(list, LIST_PARTS);
 if (document.querySelector("#key-copies")) keepUpToDate(seen ? `${copies}&${seen}` : copies, ["key-copies"]);
 followJob();
@@ -67,6 +68,12 @@ function alignChildren(wanted) {
   wanted.replaceChildren(...children);
   for (const old of [...shown.childNodes]) if (!children.some(({ id }) => id === old.id)) old.remove();
   children.forEach((child, i) => shown.children[i]?.id !== child.id && shown.insertBefore(child.cloneNode(true), shown.children[i] ?? null));
+}
+
+/** @param {HTMLElement} result */
+function removeResult(result) {
+  result.remove();
+  document.getElementById("key-list").focus({ preventScroll: true });
 }
 
 function followJob() {

@@ -2,13 +2,13 @@ package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.storage.KeyFolderPage;
 
 import org.springframework.stereotype.Service;
-import org.springframework.util.StringUtils;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -43,7 +43,7 @@ public class FolderDeletion {
                     true,
                     Map.of());
         } catch (ClientException failure) {
-            throw KeysService.failure(failure);
+            throw keys.explain(failure);
         }
     }
 
@@ -61,9 +61,16 @@ public class FolderDeletion {
     }
 
     private KeyJob.Result run(KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
+        KeyClient client = keys.patientClient();
+        KeyJob.Result result = delete(client, job, prefix, counted);
+        return new KeyJob.Result(result.good(), (result.text() + " " + client.warning()).strip());
+    }
+
+    private KeyJob.Result delete(
+            KeyClient client, KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
         try {
             KeyDeletion.Result result =
-                    new KeyDeletion(keys.patientClient(), KeyQuery.NONE)
+                    new KeyDeletion(client, KeyQuery.NONE)
                             .delete(
                                     prefix.bytes(),
                                     counted.selection(),
@@ -88,7 +95,7 @@ public class FolderDeletion {
         } catch (CancellationException stopped) {
             return new KeyJob.Result(false, "The deletion was stopped. " + job.progress());
         } catch (ClientException failure) {
-            return new KeyJob.Result(false, StringUtils.capitalize(failure.sentence()));
+            return new KeyJob.Result(false, keys.explain(failure).sentence());
         }
     }
 }

@@ -16,6 +16,7 @@ public final class KeyJob {
     private volatile int percent;
     private volatile boolean stopping;
     private volatile @Nullable Result result;
+    private volatile boolean dismissed;
 
     /**
      * Creates a job that has not run yet.
@@ -26,6 +27,10 @@ public final class KeyJob {
         this.id = id;
         this.title = title;
         this.list = list;
+    }
+
+    public String id() {
+        return id;
     }
 
     /** Returns the address of the job's page, relative to the dashboard. */
@@ -61,6 +66,15 @@ public final class KeyJob {
     /** Asks the job to end after the requests that are under way. */
     public void stop() {
         stopping = true;
+    }
+
+    boolean dismissed() {
+        return dismissed;
+    }
+
+    /** Takes the result off the list of keys; does nothing while the job runs. */
+    void dismiss() {
+        dismissed = result != null;
     }
 
     void report(String text, long done, long all) {

@@ -18,7 +18,7 @@ public class KeyJobs {
     /** Each job holds two batches in memory. */
     static final int MAX_RUNNING = 2;
 
-    /** The number of jobs whose results can still be opened. */
+    /** The number of jobs whose results can still be opened. Dismissed ones go first. */
     static final int MAX_KEPT = 32;
 
     private final Map<String, KeyJob> jobs = new LinkedHashMap<>();
@@ -29,6 +29,11 @@ public class KeyJobs {
 
     public synchronized List<KeyJob> running() {
         return jobs.values().stream().filter(job -> job.result() == null).toList();
+    }
+
+    /** Returns the jobs that run, and those whose results no user has dismissed. */
+    synchronized List<KeyJob> shown() {
+        return jobs.values().stream().filter(job -> !job.dismissed()).toList();
     }
 
     /**
@@ -56,6 +61,7 @@ public class KeyJobs {
         }
         KeyJob job = new KeyJob(id, title, list);
         Supplier<KeyJob.Result> work = prepare.apply(job);
+        jobs.values().removeIf(old -> jobs.size() >= MAX_KEPT && old.dismissed());
         jobs.values().removeIf(old -> jobs.size() >= MAX_KEPT && old.result() != null);
         jobs.put(id, job);
         Thread.ofPlatform().daemon().name("keys-job").start(() -> run(job, work));

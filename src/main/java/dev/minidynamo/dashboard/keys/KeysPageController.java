@@ -28,6 +28,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.servlet.ModelAndView;
 
 import java.io.IOException;
@@ -114,6 +115,22 @@ class KeysPageController {
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
         return withCopies(frame.view("parts/keys"), frame.address().key(), seen);
+    }
+
+    /** Takes the result of an import or a deletion off the list, for all visitors. */
+    @PostMapping("/keys/dismiss")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void dismiss(@RequestParam("job") String id) {
+        KeyJob job = jobs.find(id);
+        if (job != null) {
+            job.dismiss();
+        }
+    }
+
+    @PostMapping(path = "/keys/dismiss", produces = MediaType.TEXT_HTML_VALUE)
+    ModelAndView dismissByForm(@RequestParam("job") String id) {
+        dismiss(id);
+        return KeysPageFrame.redirect("../" + frame.address());
     }
 
     /** {@code keptFile} is the id of the file that came with this form when it was refused. */
@@ -298,7 +315,7 @@ class KeysPageController {
         return frame.view(template)
                 .addAllObjects(list)
                 .addObject("prefixParts", KeyPart.of(address.prefix()))
-                .addObject("jobs", jobs.running());
+                .addObject("jobs", jobs.shown());
     }
 
     private ModelAndView withCopies(

@@ -213,7 +213,7 @@ public class KeysService {
         try {
             new KeyExport(patientClient(), KeyQuery.NONE).run(prefix.bytes(), output);
         } catch (ClientException failure) {
-            throw failure(failure);
+            throw explain(failure);
         } finally {
             exports.release();
         }
@@ -236,7 +236,9 @@ public class KeysService {
         try {
             return request.apply(client(1));
         } catch (ClientException noAnswer) {
-            throw failure(noAnswer);
+            throw noAnswer.kind() == ClientException.Kind.UNREACHABLE
+                    ? new KeysException("No node answered.")
+                    : explain(noAnswer);
         }
     }
 
@@ -273,8 +275,14 @@ public class KeysService {
                                 .replaceFirst("[^.]$", "$0."));
     }
 
-    static KeysException failure(ClientException failure) {
-        boolean unreachable = failure.kind() == ClientException.Kind.UNREACHABLE;
-        return new KeysException(unreachable ? "No node answered." : failure.sentence());
+    /** Says why work on many keys has failed and what to do, and then what the client has said. */
+    KeysException explain(ClientException failure) {
+        ClusterSnapshot snapshot = poller.snapshot();
+        String meaning =
+                snapshot.spareForLists() < 0 || !snapshot.takesWrites()
+                        ? "Too many nodes were down, cut off or catching up to reach every key."
+                                + " Try again when all nodes are up and connected."
+                        : "The cluster could not do this.";
+        return new KeysException(meaning + " Details: " + failure.sentence());
     }
 }
