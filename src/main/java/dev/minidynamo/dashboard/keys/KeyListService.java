@@ -15,7 +15,6 @@ import dev.minidynamo.store.storage.KeyFolderQuery;
 import org.springframework.stereotype.Service;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -67,13 +66,13 @@ public class KeyListService {
 
     /** Like {@link #count}, but returns the last count unless a new one is due. */
     Count sharedCount(KeysAddress address) {
-        Count last = cache.reuse(query(address), KeyListCache.State.of(poller.snapshot()));
+        Count last = cache.reuse(address.folderQuery(), KeyListCache.State.of(poller.snapshot()));
         return last == null ? count(address) : last;
     }
 
     /** Like {@link #list}, with the time of the count. */
     Count count(KeysAddress address) {
-        KeyFolderQuery query = query(address);
+        KeyFolderQuery query = address.folderQuery();
         try {
             Count count = count(query, address.cursor(), poller.snapshot());
             cache.put(query, count);
@@ -82,14 +81,6 @@ public class KeyListService {
             cache.remove(query);
             throw e;
         }
-    }
-
-    private static KeyFolderQuery query(KeysAddress address) {
-        return new KeyFolderQuery(
-                new String(address.prefix().bytes(), StandardCharsets.ISO_8859_1),
-                new String(address.pattern().bytes(), StandardCharsets.ISO_8859_1),
-                KeyListing.nameOf(address.cursor()),
-                ROWS_PER_PAGE + 1);
     }
 
     private Count count(KeyFolderQuery query, String cursor, ClusterSnapshot snapshot) {

@@ -176,7 +176,7 @@ public record KeyListing(
     }
 
     /** A cursor has the form of those of {@code /kv}, so that saved addresses keep their place. */
-    private static String cursorOf(String name) {
+    static String cursorOf(String name) {
         return Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(name.getBytes(StandardCharsets.ISO_8859_1));

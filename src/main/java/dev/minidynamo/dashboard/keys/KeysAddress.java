@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
@@ -108,6 +110,10 @@ public record KeysAddress(
         return bytes.isEmpty() ? NO_PREFIX : EncodedKey.of(Key.of(bytes.getBytes(ISO_8859_1)));
     }
 
+    private static String bytesOf(EncodedKey text) {
+        return new String(text.bytes(), ISO_8859_1);
+    }
+
     /** Returns the prefix as a user would type it. */
     public String typedPrefix() {
         return URLDecoder.decode(prefix.encoded(), UTF_8);
@@ -130,6 +136,58 @@ public record KeysAddress(
     /** Returns the first page of another prefix. */
     public KeysAddress list(EncodedKey other) {
         return new KeysAddress(other, NO_PREFIX, "", List.of(), View.NOTHING, null, "");
+    }
+
+    /**
+     * Returns the search for the keys that contain this text or pattern anywhere; null if this is
+     * that search, or it would be too long.
+     */
+    public @Nullable KeysAddress anywhere() {
+        String bytes = bytesOf(hasPattern() ? pattern : prefix);
+        String wider = ("*" + bytes + "*").replaceAll("\\*+", "*");
+        return wider.equals(bytes) || wider.equals("*") || wider.length() > Key.MAX_BYTES
+                ? null
+                : new KeysAddress(NO_PREFIX, ofBytes(wider), "", List.of(), View.NOTHING, null, "");
+    }
+
+    /** Returns the question for the nodes; throws a {@link KeysException} for a wrong cursor. */
+    KeyFolderQuery folderQuery() {
+        return new KeyFolderQuery(
+                bytesOf(prefix),
+                bytesOf(pattern),
+                KeyListing.nameOf(cursor),
+                KeyListService.ROWS_PER_PAGE + 1);
+    }
+
+    /** Whether the open key belongs to a page after this one, which has this listing. */
+    boolean hasKeyOnLaterPage(KeyListing listing) {
+        if (key == null || listing.next() == null) {
+            return false;
+        }
+        KeyFolderQuery query = folderQuery();
+        String name = bytesOf(key);
+        return name.startsWith(query.prefix())
+                && query.matcher().test(name)
+                && !query.isFolder(name)
+                && query.compare(name, KeyListing.nameOf(listing.next())) > 0;
+    }
+
+    /**
+     * Returns this address with a page that begins at the open key. Its cursor is a name just
+     * before the key, such as {@code CG\xff} for {@code CH}.
+     */
+    KeysAddress atKey() {
+        String name = bytesOf(Objects.requireNonNull(key));
+        String before = name.substring(0, name.length() - 1);
+        int last = name.charAt(name.length() - 1) - 1;
+        if (folderQuery().isFolder(before + (char) last)) {
+            last--; // A cursor that names a folder would lead to the folders.
+        }
+        if (last >= 0) {
+            before += (char) last + (name.length() < Key.MAX_BYTES ? "\u00ff" : "");
+        }
+        return new KeysAddress(
+                prefix, pattern, KeyListing.cursorOf(before), back, view, key, version);
     }
 
     public KeysAddress first() {

@@ -35,6 +35,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.function.Function;
 
 /**
@@ -55,6 +57,9 @@ class KeysPageController {
             FAILED
         }
     }
+
+    /** Keeps the name of an export within the 255 bytes that file systems allow. */
+    private static final int MAX_NAME_CHARACTERS = 50;
 
     private final KeysService keys;
     private final KeyListService lists;
@@ -221,7 +226,10 @@ class KeysPageController {
                     form,
                     Refusal.Kind.INVALID_JSON,
                     jsonProblem
-                            + (indented ? " Saved anyway, the text keeps its indentation." : ""));
+                            + " Nothing was saved."
+                            + (indented
+                                    ? " If you save it anyway, it keeps its indentation."
+                                    : ""));
         }
         keys.write(stored, value);
         return frame.done(opened.toString(), true, "Saved.");
@@ -287,10 +295,13 @@ class KeysPageController {
 
     private ModelAndView page(KeysAddress address, @Nullable StoredKey stored) {
         EncodedKey key = address.key();
-        ModelAndView page =
-                withList("keys", address, lists::count)
-                        .addObject("keyParts", key == null ? null : KeyPart.of(key))
-                        .addObject("stored", stored);
+        ModelAndView page = withList("keys", address, lists::count);
+        if (page.getModel().get("listing") instanceof KeyListing listing
+                && address.hasKeyOnLaterPage(listing)) {
+            page = withList("keys", address.atKey(), lists::count);
+        }
+        page.addObject("keyParts", key == null ? null : KeyPart.of(key))
+                .addObject("stored", stored);
         if (address.view() == KeysAddress.View.DELETE_FOLDER
                 && page.getModel().get("listing") instanceof KeyListing listing) {
             try {
@@ -352,8 +363,9 @@ class KeysPageController {
     @Nullable ModelAndView export(HttpServletRequest exportRequest, HttpServletResponse response)
             throws IOException {
         KeysAddress address = frame.address();
-        String prefix = address.prefix().visible().replaceAll("[^\\p{L}\\p{N}]+", " ").strip();
-        attach(response, ("keys " + prefix).strip().replace(' ', '-') + ".jsonl");
+        String prefix = DisplayFormat.shortened(address.prefix().visible(), MAX_NAME_CHARACTERS);
+        String name = "keys " + prefix + " " + LocalDate.now(ZoneId.systemDefault());
+        attach(response, name.replaceAll("[^\\p{L}\\p{N}]+", "-") + ".jsonl");
         OutputStream file = response.getOutputStream();
         JsonLineWriter lines = JsonLineWriter.ofExport(file);
         try {

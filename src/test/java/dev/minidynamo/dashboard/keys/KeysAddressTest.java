@@ -3,7 +3,14 @@ package dev.minidynamo.dashboard.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.store.storage.KeyFolderQuery;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 class KeysAddressTest {
 
@@ -68,5 +75,40 @@ class KeysAddressTest {
                 .hasMessageContaining("1,024");
         assertThatThrownBy(() -> KeysAddress.parse("prefix=" + "é".repeat(513)))
                 .hasMessageContaining("1,024");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"find=CH, *CH*", "find=*CH, *CH*", "find=a*b, *a*b*", "find=*CH*,", "prefix=,"})
+    void aSearchCanBeWidenedToTheWholeKeyOnce(String query, String pattern) {
+        KeysAddress wider = KeysAddress.parse(query).anywhere();
+
+        assertThat(wider == null ? null : wider.search()).isEqualTo(pattern);
+        assertThat(KeysAddress.parse("find=" + "x".repeat(1023)).anywhere()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"f/CH, f/CGzzz", "f/10, f/1.zzz", "f/a%3B, f/a999", "f/a%00, f/a", "b, azzz"})
+    void thePageAtAKeyBeginsWithThisKey(String key, String earlier) {
+        KeysAddress address = KeysAddress.parse("key=" + key).atKey();
+        KeyFolderQuery query = address.folderQuery();
+        String name = new String(address.key().bytes(), StandardCharsets.ISO_8859_1);
+
+        assertThat(query.compare(name, query.after())).isPositive();
+        assertThat(query.compare(earlier, query.after())).isNotPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "key=f/n, true",
+        "key=f/m, false",
+        "key=f/a, false",
+        "prefix=f/&key=g, false",
+        "prefix=f/&key=f/z/1, false",
+        "find=f/*x&key=f/n, false"
+    })
+    void theListMovesOnlyToAKeyThatItHasOnALaterPage(String query, boolean moves) {
+        KeyListing upToM = new KeyListing(List.of(), null, KeyListing.cursorOf("f/m"), "");
+
+        assertThat(KeysAddress.parse(query).hasKeyOnLaterPage(upToM)).isEqualTo(moves);
     }
 }

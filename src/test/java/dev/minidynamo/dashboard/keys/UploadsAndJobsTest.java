@@ -84,4 +84,22 @@ class UploadsAndJobsTest {
         assertThat(jobs.find("a")).isNull();
         assertThat(jobs.find("later0")).isNotNull();
     }
+
+    @Test
+    void aResultIsShownUntilItIsDismissedAndOutlastsThoseThatAre() {
+        CompletableFuture<KeyJob.Result> end = new CompletableFuture<>();
+        KeyJob unread = start("unread", end);
+        unread.dismiss();
+        end.complete(new KeyJob.Result(false, "Failed."));
+
+        for (int i = 0; i < 2 * KeyJobs.MAX_KEPT; i++) {
+            KeyJob job = start("read" + i, end);
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> jobs.running().isEmpty());
+            job.dismiss();
+        }
+
+        assertThat(jobs.shown()).containsExactly(unread);
+    }
 }

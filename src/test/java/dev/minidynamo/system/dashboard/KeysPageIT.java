@@ -179,6 +179,19 @@ class KeysPageIT {
                 .hasText(new String[] {"twin", "twin\\x0a", "twin␣", "twin␣␣", "twin\\u{200B}"});
         find("nothing");
         seen(page.locator("#key-list .empty")).hasText("No key begins with this prefix.");
+        seen(page.locator("#memory, #free-disk")).hasCount(0);
+        find("latin");
+        page.getByText("Find *latin*").click();
+        seen(rows()).hasText(new String[] {"text/latin"});
+        seen(page.locator("#list-rows .beginning")).containsText("Zoë");
+    }
+
+    @Test
+    void theAddressOfAKeyShowsThePageOfTheListThatHasIt() {
+        open("find=user/*/name&key=user/610/name");
+
+        seen(page.locator("#key-list [aria-current]")).hasText("user/610/name");
+        seen(rows().first()).hasText("user/610/name");
     }
 
     @Test
@@ -282,6 +295,7 @@ class KeysPageIT {
         openKey("user/400/profile");
         editor().fill("{\"mine\": }");
         save("This is not valid JSON at line 1");
+        seen(message()).containsText("Nothing was saved. If you save it anyway, it keeps");
         seen(editor()).hasValue("{\"mine\": }");
 
         cluster.put("n3", "user/400/profile", "theirs");
@@ -425,7 +439,7 @@ class KeysPageIT {
                                         .format(expiry.atZone(ZoneId.of("Asia/Tokyo"))));
         seen(page.locator("main")).not().containsText("UTC");
         assertThat(
-                        page.locator("#key-value, #key h2 b, #key-list tbody a, .copy")
+                        page.locator("#key-value, #key h2 b, #list-rows a, .copy")
                                 .evaluateAll("all => all.some(one => one.translate)"))
                 .isEqualTo(false);
     }
@@ -444,6 +458,8 @@ class KeysPageIT {
         openKey(ODD);
         seen(page.locator("#key h2")).hasText(ODD);
         seen(page.locator("main img")).hasCount(0);
+        open("prefix=page.");
+        seen(page.locator("#list-rows .beginning").first()).containsText(SCRIPT.substring(0, 39));
     }
 
     @Test
@@ -486,6 +502,7 @@ class KeysPageIT {
         assertThat(download(page.getByText("Download")).path()).hasContent("new");
         page.reload();
 
+        seen(page.locator("#list-rows tr:has([aria-current]) .beginning")).hasText("new");
         seen(copyOn("n3").locator(".note")).hasText("old");
         seen(copyOn("n3").locator(".copy")).hasText("name 500");
         cluster.get("n1", "user/500/name");
@@ -499,7 +516,7 @@ class KeysPageIT {
         Download export = download(page.locator("#export"));
 
         String printed = command("export", "--url=" + cluster.url("n3"), "--prefix=user/1");
-        assertThat(export.suggestedFilename()).isEqualTo("keys-user-1.jsonl");
+        assertThat(export.suggestedFilename()).matches("keys-user-1-\\d{4}-\\d\\d-\\d\\d\\.jsonl");
         assertThat(Files.readAllLines(export.path()))
                 .hasSize(300)
                 .isEqualTo(printed.lines().filter(line -> line.startsWith("{")).toList());
@@ -590,7 +607,7 @@ class KeysPageIT {
     }
 
     private Locator rows() {
-        return page.locator("#key-list tbody a");
+        return page.locator("#list-rows a");
     }
 
     private Locator editor() {
