@@ -192,7 +192,8 @@ public final class ClusterPoller {
         ClusterCopies copies =
                 copyPoller.assemble(
                         views.stream().map(NodeProcessView::id).toList(), ringCopy, now);
-        return new ClusterSnapshot(now, ringCopy, nodes, links, copies);
+        long linkFaultMillis = links.isEmpty() ? snapshot.linkFaultMillis() : now;
+        return new ClusterSnapshot(now, ringCopy, nodes, links, copies, linkFaultMillis);
     }
 
     /**

@@ -41,13 +41,15 @@ import java.util.stream.Stream;
  *
  * @param nodes the members in the order in which they joined, then the nodes that have not joined
  *     yet
+ * @param linkFaultMillis the last time at which a link had a fault; 0 if none has had one
  */
 public record ClusterSnapshot(
         long atMillis,
         Ring ring,
         List<NodeSnapshot> nodes,
         List<Link> links,
-        ClusterCopies copies) {
+        ClusterCopies copies,
+        long linkFaultMillis) {
 
     private static final Set<String> UNSEEN_PROBLEMS =
             Set.of(
@@ -56,9 +58,9 @@ public record ClusterSnapshot(
                     NodeProblem.RING_CHANGE,
                     NodeProblem.DISK_HANGS);
 
-    /** Creates a snapshot that knows nothing about copies. */
+    /** Creates a snapshot that knows nothing about copies and earlier faults. */
     public ClusterSnapshot(long atMillis, Ring ring, List<NodeSnapshot> nodes, List<Link> links) {
-        this(atMillis, ring, nodes, links, ClusterCopies.NONE);
+        this(atMillis, ring, nodes, links, ClusterCopies.NONE, 0);
     }
 
     /**

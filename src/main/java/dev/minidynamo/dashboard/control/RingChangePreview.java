@@ -11,7 +11,6 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,6 +33,9 @@ public record RingChangePreview(
 
     /** The number of copies with which one node can fail while reads and writes go on. */
     private static final int SAFE_COPIES = 3;
+
+    /** With fewer keys on a node, the keys of an arc depend more on chance than on its length. */
+    private static final int MIN_KEYS_TO_ESTIMATE = 50;
 
     static RingChangePreview join(ClusterSnapshot snapshot, NodeId id) {
         return of(
@@ -92,19 +94,22 @@ public record RingChangePreview(
             return "%s is down and cannot hand over its data. The others restore its copies, about %s of all, from their own. Data that only this node had is lost."
                     .formatted(id, copies);
         }
-        List<String> parts = new ArrayList<>();
-        long movedKeys = 0;
-        for (Move move : moves) {
-            movedKeys += move.keys();
-            parts.add(
-                    DisplayFormat.count(move.keys(), "key")
-                            + (joins ? " from " + move.from() : " to " + move.to()));
+        String share =
+                "%s will %s about %s of all copies"
+                        .formatted(id, joins ? "take" : "hand over", copies);
+        if (snapshot.keys() == 0) {
+            return share + ". There are no keys yet.";
         }
-        return "%s will %s about %s of all copies"
-                        .formatted(id, joins ? "take" : "hand over", copies)
-                + (movedKeys == 0
-                        ? ". There are no keys yet."
-                        : ": " + DisplayFormat.list(parts) + ".");
+        List<String> parts =
+                moves.stream()
+                        .filter(move -> move.keys() > 0)
+                        .map(move ->
+                                DisplayFormat.count(move.keys(), "key")
+                                        + (joins ? " from " + move.from() : " to " + move.to()))
+                        .toList();
+        return snapshot.keys() < MIN_KEYS_TO_ESTIMATE || parts.isEmpty()
+                ? share + ". There are too few keys to estimate how many will move."
+                : share + ": " + DisplayFormat.list(parts) + ".";
     }
 
     private static double keysPerPartition(ClusterSnapshot snapshot, NodeId id) {

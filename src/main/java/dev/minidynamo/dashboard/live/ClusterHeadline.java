@@ -199,7 +199,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return DisplayFormat.list(keepers) + keep + count + " for " + targets.getFirst();
     }
 
-    /** Describes a node that has just started and has received hints. */
+    /** Describes a node that has just started and has received hints, if that is the last news. */
     private Optional<String> describeRestart() {
         for (NodeSnapshot node : snapshot.nodes()) {
             LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
@@ -207,7 +207,8 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                     && report.hintsReceived() > 0
                     && report.start().foundData()
                     && report.startedMillis() == node.report().startedMillis()
-                    && node.uptimeMillis() < JUST_RESTARTED_MILLIS) {
+                    && node.uptimeMillis() < JUST_RESTARTED_MILLIS
+                    && isLastNews(node)) {
                 return Optional.of(
                         "%s is back: it %sreplayed %s from its disk, then received %s"
                                 .formatted(
@@ -221,5 +222,13 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether no link has had a fault since a node's start, and no other has come back later. */
+    private boolean isLastNews(NodeSnapshot started) {
+        long startMillis = started.lastReport().atMillis() - started.uptimeMillis();
+        return snapshot.linkFaultMillis() < startMillis
+                && snapshot.nodes().stream()
+                        .allMatch(node -> node.sinceMillis() <= started.sinceMillis());
     }
 }

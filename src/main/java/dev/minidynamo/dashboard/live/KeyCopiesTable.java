@@ -32,11 +32,13 @@ import java.util.stream.Stream;
  *
  * @param shown the row that the ring shows; null if there is no row
  * @param more says how many other keys have a value; empty if none is known
+ * @param unconfirmed explains the keys whose newest write has too few copies; usually empty
  */
 public record KeyCopiesTable(
         List<KeyRow> rows,
         @Nullable KeyRow shown,
         String more,
+        String unconfirmed,
         List<HintsAndDiskColumn> columns,
         List<Delivery> deliveries) {
 
@@ -123,8 +125,36 @@ public record KeyCopiesTable(
                 rows,
                 shownRow < 0 ? null : rows.get(shownRow),
                 more(snapshot, keys),
+                unconfirmed(snapshot, keys),
                 HintsAndDiskColumn.all(snapshot),
                 deliveries);
+    }
+
+    /** Says why a node that refuses writes has a newer value than the others. */
+    private static String unconfirmed(ClusterSnapshot snapshot, List<KeyCopyComparison> rows) {
+        List<String> keys =
+                rows.stream()
+                        .filter(row -> isUnconfirmed(snapshot, row))
+                        .map(row -> KeyLabels.of(VisibleKeyText.of(row.key()), List.of()))
+                        .toList();
+        return keys.isEmpty()
+                ? ""
+                : "The newest write of %s has reached fewer than W=%d nodes. Even if it has failed, it is not undone, and spreads when the nodes reach each other again."
+                        .formatted(DisplayFormat.list(keys), snapshot.config().w());
+    }
+
+    private static boolean isUnconfirmed(ClusterSnapshot snapshot, KeyCopyComparison key) {
+        if (!key.differs()
+                || !key.owners().stream().allMatch(id -> snapshot.copies().of(id).isCurrent())) {
+            return false;
+        }
+        List<String> holders =
+                key.holdings().stream()
+                        .filter(node -> node.cells().anyMatch(cell -> !key.isReplaced(cell)))
+                        .map(node -> node.node().value())
+                        .toList();
+        return holders.size() < snapshot.config().w()
+                && snapshot.refusingWrites().containsAll(holders);
     }
 
     /** Counts on one node, so the number is a lower bound unless that node has every key. */
@@ -286,7 +316,7 @@ public record KeyCopiesTable(
                                 holding.node().value(),
                                 lowerCase(change.cause()),
                                 change.ageMillis(),
-                                labelled ? ValueLabel.newest(cell).text() : ""));
+                                labelled ? ValueLabel.newest(cell).brief() : ""));
             }
         }
         return deliveries;

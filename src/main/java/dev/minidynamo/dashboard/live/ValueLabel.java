@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A value as the table and the ring show it.
@@ -21,6 +24,30 @@ public record ValueLabel(String text, boolean literal) {
 
     /** Keeps a full cart from stretching its row. */
     static final int MAX_VALUES = 4;
+
+    /** The number of characters that a tag of the table shows on any screen. */
+    private static final int FITTING_CHARACTERS = 12;
+
+    /** A field of JSON with a text, which may be cut off, or with a number or a word. */
+    private static final Pattern JSON_FIELD =
+            Pattern.compile("\"[^\"]*\" *: *(?:\"((?:[^\"\\\\…]|\\\\.)+)|([\\w.+-]+))");
+
+    /**
+     * Returns the text for a narrow place. Records in JSON all begin with the same name of a field,
+     * so they are shown by their first values, as in <code>{CH, CHE …}</code>.
+     */
+    public String brief() {
+        if (!text.startsWith("{") || text.length() <= FITTING_CHARACTERS) {
+            return text;
+        }
+        String values =
+                JSON_FIELD
+                        .matcher(text)
+                        .results()
+                        .map(field -> Objects.requireNonNullElse(field.group(1), field.group(2)))
+                        .collect(Collectors.joining(", "));
+        return values.isEmpty() ? text : "{" + values + " …}";
+    }
 
     /** Returns the labels of the values that a reader of the cell would get. */
     public static List<ValueLabel> of(CellPreview cell) {

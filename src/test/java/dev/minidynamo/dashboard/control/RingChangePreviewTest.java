@@ -12,8 +12,11 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -40,6 +43,22 @@ class RingChangePreviewTest {
         assertThat(numbers("for (\\d+) % of the keys", plan.comparison()).sum())
                 .isCloseTo(25, within(6));
         assertThat(plan.comparison()).endsWith("it would change for 75 %.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, copies. There are no keys yet.",
+        "1, copies. There are too few keys to estimate how many will move.",
+        "49, copies. There are too few keys to estimate how many will move.",
+        "100, keys from n3."
+    })
+    void fewKeysAreNeitherEstimatedNorDenied(long keys, String end) {
+        ClusterSnapshot cluster = SampleSnapshots.healthy(3);
+        for (String node : List.of("n1", "n2", "n3")) {
+            cluster =
+                    SampleSnapshots.told(cluster, node, Map.of("store", Map.of("liveKeys", keys)));
+        }
+        assertThat(RingChangePreview.join(cluster, N4).sentence()).endsWith(end);
     }
 
     @Test

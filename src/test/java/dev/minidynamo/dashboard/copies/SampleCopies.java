@@ -101,6 +101,7 @@ public final class SampleCopies {
                 cluster.ring(),
                 cluster.nodes(),
                 cluster.links(),
-                new ClusterCopies(reports, rows));
+                new ClusterCopies(reports, rows),
+                0);
     }
 }

@@ -4,17 +4,31 @@ import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.PAUSED;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.waiting;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.with;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
 
 class ClusterHeadlineTest {
 
@@ -68,5 +82,58 @@ class ClusterHeadlineTest {
     void itNamesTheNodeWithoutWhichAnotherCannotCatchUp() {
         assertThat(headline(waiting(snapshot(UP, DOWN, UP, UP, UP), "n5", "n2")))
                 .startsWith("n2 is down and n5 needs n2 to catch up, ");
+    }
+
+    /** n2 has started 20 seconds ago, and is up since 12 seconds, like n3. */
+    @ParameterizedTest
+    @CsvSource({
+        "60, 60, n2 is back: it loaded a snapshot and replayed 0 records",
+        "60, 21, n2 is back",
+        "3, 60, All 3 nodes are up",
+        "60, 3, All 3 nodes are up"
+    })
+    void aRestartIsNewsOnlyUntilAnotherFault(int n1UpSeconds, int linkFaultSeconds, String start) {
+        long started = NOW - 20_000;
+        ClusterSnapshot all =
+                told(
+                        healthy(3),
+                        "n2",
+                        Map.of(
+                                "ringFingerprint",
+                                Long.toHexString(healthy(3).ring().fingerprint()),
+                                "startedMillis",
+                                started,
+                                "clock",
+                                Map.of("wallMillis", NOW)));
+        NodeSnapshot n1 = all.nodes().getFirst();
+        all =
+                with(
+                        all,
+                        new NodeSnapshot(
+                                n1.view(), UP, NOW - 1000L * n1UpSeconds, n1.lastReport()));
+        LocalCopiesReport report =
+                JsonMapping.MAPPER.readValue(
+                        """
+                        {"startedMillis": %d, "keys": [], "hintsReceived": 4,
+                         "start": {"snapshotKeys": 1, "recovery": {"torn": [], "damage": []}}}
+                        """
+                                .formatted(started),
+                        LocalCopiesReport.class);
+        ClusterCopies copies =
+                new ClusterCopies(
+                        Map.of(new NodeId("n2"), LatestNodeCopiesReport.NONE.after(report, NOW)),
+                        List.of());
+        long linkFault = NOW - 1000L * linkFaultSeconds;
+
+        assertThat(
+                        headline(
+                                new ClusterSnapshot(
+                                        NOW,
+                                        all.ring(),
+                                        all.nodes(),
+                                        List.of(),
+                                        copies,
+                                        linkFault)))
+                .startsWith(start);
     }
 }

@@ -1,9 +1,14 @@
 package dev.minidynamo.dashboard.live;
 
+import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 
 import org.junit.jupiter.api.Test;
@@ -56,6 +61,23 @@ class KeyCopiesTableTest {
                 .flatExtracting(KeyCopiesTable.CopyCell::hints)
                 .extracting(KeyCopiesTable.HintTag::old)
                 .containsExactly(false, true);
+    }
+
+    @Test
+    void aNewestValueThatOnlyTheCutOffNodeHasIsExplained() {
+        ClusterSnapshot split = cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3");
+        copies.copy("tea", "black", MINUTE, "n1")
+                .copy("tea", "mint", 300, "n2")
+                .hint("tea", "mint", 300, "n2", "n1");
+        copies.copy("herb", "bay", MINUTE, "n2", "n3")
+                .copy("herb", "basil", 9_000, "n1")
+                .hint("herb", "basil", 9_000, "n1", "n2");
+
+        assertThat(KeyCopiesTable.of(copies.in(split), null).unconfirmed())
+                .startsWith("The newest write of herb has reached fewer than W=2 nodes.");
+
+        copies.copy("herb", "basil", 9_000, "n3");
+        assertThat(KeyCopiesTable.of(copies.in(split), null).unconfirmed()).isEmpty();
     }
 
     @Test

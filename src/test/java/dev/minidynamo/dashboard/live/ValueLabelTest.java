@@ -68,6 +68,16 @@ class ValueLabelTest {
     }
 
     @Test
+    void inANarrowPlaceARecordIsShownByItsValues() {
+        assertThat(label("{\"alpha_2\":\"CH\",\"numeric\":756,\"name\":\"Switzerland\"}").brief())
+                .isEqualTo("{CH, 756, S …}");
+        assertThat(label("{\n  \"a\": {\"b\": \"x\\\"y\"},\n  \"c\": true\n}").brief())
+                .isEqualTo("{x\\\"y, true …}");
+        assertThat(List.of("{\"qty\":2}", "{no JSON, and long}", "a text with \"a\": 1"))
+                .allMatch(text -> label(text).brief().equals(text));
+    }
+
+    @Test
     void equalSiblingsAreShownOnceAndThoseWithoutRoomAreCounted() {
         List<Cell.Live> values =
                 Stream.of("a", "a", "b", "c", "d", "e", "f")
