@@ -3,6 +3,8 @@ import { placeOf } from "./nodes.js";
 import { chip, draw } from "./svg.js";
 
 const ASIDE = 15; // so that an answer does not run into its question
+const MOST_APART = 12; // more messages have no room beside each other
+const ROUNDS = 20; // a message that makes room for one can run into the next
 
 export class Messages {
   constructor(layer, choose) {
@@ -39,6 +41,7 @@ export class Messages {
   }
 
   move(moment) {
+    const places = [];
     for (const { message, element } of this.flying) {
       const progress = this.film.progress(message, moment);
       element.setAttribute("visibility", message.from < 0 && progress <= 0 ? "hidden" : "visible"); // a client has yet to ask
@@ -47,7 +50,18 @@ export class Messages {
       const length = Math.hypot(to.x - from.x, to.y - from.y);
       const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
       const way = from.r + 8 + (length - from.r - to.r - 16) * Math.max(0, Math.min(1, progress));
-      element.setAttribute("transform", `translate(${(from.x + x * way - y * ASIDE).toFixed(1)} ${(from.y + y * way + x * ASIDE).toFixed(1)})`);
+      const [width, height] = ["width", "height"].map((name) => +element.firstChild.getAttribute(name));
+      if (message.from >= 0 || progress > 0) places.push({ element, width, height, x: from.x + x * way - y * ASIDE, y: from.y + y * way + x * ASIDE });
     }
+    if (places.length <= MOST_APART) for (let round = 0; round < ROUNDS; round++) places.forEach((a, i) => places.slice(0, i).forEach((b) => separate(a, b)));
+    for (const { element, x, y } of places) element.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
   }
+}
+
+// Moves two labels away from each other until neither covers the other.
+function separate(a, b) {
+  const [x, y] = [a.x - b.x, a.y - b.y || 0.1];
+  const push = (Math.min((a.width + b.width) / 2 / Math.abs(x), a.height / Math.abs(y)) - 1) / 2;
+  if (push <= 0) return;
+  [a.x, a.y, b.x, b.y] = [a.x + x * push, a.y + y * push, b.x - x * push, b.y - y * push];
 }

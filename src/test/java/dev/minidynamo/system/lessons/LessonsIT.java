@@ -49,20 +49,21 @@ class LessonsIT {
     private static final int PORT = RealFolder.freePorts(1).getFirst();
     private static final String URL = "http://127.0.0.1:" + PORT + "/simulate";
 
-    /** Goes through all events, and returns the hints that a message overlaps. */
-    private static final String COVERED_HINTS =
+    /** Goes through all events, and returns the texts of this selector that a message overlaps. */
+    private static final String COVERED =
             """
-            () => {
+            texts => {
               const covered = [];
               const boxes = selector => [...document.querySelectorAll(selector)]
-                .map(element => [element.textContent, element.getBoundingClientRect()]);
+                .map(element => [element, element.getBoundingClientRect()]);
               for (let event = 0; event <= +moment.max; event++) {
                 moment.value = event;
                 moment.dispatchEvent(new Event('input'));
-                for (const [text, a] of boxes('.hint text')) {
-                  for (const [, b] of boxes('.chip-message')) {
+                for (const [text, a] of boxes(texts)) {
+                  for (const [message, b] of boxes('.chip-message[visibility=visible]')) {
+                    if (message.contains(text)) continue;
                     if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) {
-                      covered.push(`${event}: ${text}`);
+                      covered.push(`${event}: ${text.textContent}`);
                     }
                   }
                 }
@@ -177,11 +178,11 @@ class LessonsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sloppy-quorum", "shopping-cart", "read-repair", "delete"})
-    void noMessageCoversAHint(String lesson) {
+    @ValueSource(strings = {"quorums", "sloppy-quorum", "shopping-cart", "read-repair", "delete"})
+    void noMessageCoversAHintOrAnotherMessage(String lesson) {
         Page page = open("?lesson=" + lesson);
         seen(page.locator("#count")).containsText("1 of ");
-        assertThat(page.evaluate(COVERED_HINTS)).isEqualTo(List.of());
+        assertThat(page.evaluate(COVERED, ".hint text, .chip-message[visibility=visible] text")).isEqualTo(List.of());
     }
 
     @Test
