@@ -3,7 +3,7 @@ import { value } from "./bind.js";
 import { on } from "./bus.js";
 import { keep, recall } from "./storage.js";
 
-const STEPS = ["traffic", "kill", "restart"];
+const STEPS = ["traffic", "kill", "restart", "import"];
 const done = new Set(recall("first-steps")?.split(" "));
 
 export function startFirstSteps() {
@@ -17,6 +17,7 @@ export function startFirstSteps() {
     document.getElementById("main").focus({ preventScroll: true });
     show(steps);
   });
+  document.getElementById("step-import").addEventListener("click", () => finish("import"));
   show(steps);
   for (const news of ["snapshot", "delta"]) on(news, () => follow(steps));
 }

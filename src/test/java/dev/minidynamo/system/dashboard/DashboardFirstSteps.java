@@ -90,7 +90,7 @@ abstract class DashboardFirstSteps {
     }
 
     @Test
-    void threeStepsLeadThroughTheFirstFailureAndThenDisappear() {
+    void threeStepsLeadThroughTheFirstFailureAndThenToAnImport() {
         Page page = newcomer(1400, 900);
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);
         assertThat(violations(page)).isEmpty();
@@ -100,9 +100,15 @@ abstract class DashboardFirstSteps {
         page.getByLabel("Kill n2").click();
         seen(page.locator("[data-step=kill][data-done]")).isVisible();
         page.getByLabel("Restart n2").click();
-        seen(page.locator("#first-steps")).isHidden();
+        seen(page.locator("#step-import")).isVisible();
         seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
         page.locator("#traffic").click();
+        seen(page.locator("#traffic")).hasAttribute("aria-checked", "false");
+
+        page.locator("#step-import").click();
+        seen(page.locator("#importing")).isVisible();
+        page.locator("[data-nav=live]").click();
+        seen(page.locator("#first-steps")).isHidden();
     }
 
     @Test
