@@ -21,8 +21,11 @@ final class KeyListCache {
     /** Bounds the memory. The list that was requested least recently makes room. */
     static final int MAX_LISTS = 100;
 
-    /** A node spends one part in this many of its time on counting, for all lists together. */
-    static final int TIME_PER_COUNT = 10;
+    /**
+     * The pause after a count, as a multiple of the time that all watched lists take. With the
+     * garbage collection that follows, counting then needs less than a tenth of a core on a node.
+     */
+    private static final int PAUSE_PER_COUNT = 15;
 
     /** A visible page asks every second or, if it polls, every three seconds. */
     static final Duration WATCHED = Duration.ofSeconds(10);
@@ -83,7 +86,7 @@ final class KeyListCache {
         boolean due =
                 !last.counting
                         && !state.equals(last.count.state)
-                        && now - last.countedNanos >= TIME_PER_COUNT * cost;
+                        && now - last.countedNanos >= PAUSE_PER_COUNT * cost;
         lists.putLast(query, new Entry(last.count, last.countedNanos, now, last.counting || due));
         return due ? null : last.count;
     }

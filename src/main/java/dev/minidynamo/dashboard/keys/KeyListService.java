@@ -102,7 +102,7 @@ public class KeyListService {
             boolean noHints = counted.stream().allMatch(node -> snapshot.hintsFor(node) == 0);
             String caveat = quorum ? "" : KeysService.BELOW_QUORUM;
             listing = KeyListing.of(query, answers.pages, quorum && noHints, caveat);
-            // A node that hangs for a moment does not stop the updates for ten times as long.
+            // A node that hangs for a moment does not stop the updates for many times as long.
             cost = answers.times.stream().sorted().toList().get(counted.size() / 2);
         }
         return new Count(

@@ -25,7 +25,7 @@ import java.util.function.LongFunction;
 /** When the nodes count for open pages, each of which asks once a second. */
 class KeyListCacheTest {
 
-    private static final Duration COST = Duration.ofMillis(300);
+    private static final Duration COST = Duration.ofMillis(200);
 
     private long seconds;
     private final KeyListCache cache =
@@ -70,7 +70,7 @@ class KeyListCacheTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 20", "1, 30, 20", "4, 2, 5"})
-    void allVisitorsAndListsShareATenthOfTheTimeEvenly(int lists, int visitors, int countsOfEach) {
+    void allVisitorsAndListsShareTheTimeForCountingEvenly(int lists, int visitors, int countsOfEach) {
         assertThat(counts(lists, visitors, KeyListCacheTest::after)).containsOnly(countsOfEach);
     }
 
