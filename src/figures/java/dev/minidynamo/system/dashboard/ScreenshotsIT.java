@@ -21,7 +21,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Takes the pictures of the documentation, of a real cluster: {@code ./mvnw -Pfigures verify
@@ -36,6 +37,7 @@ class ScreenshotsIT {
     private static final int WIDTH = 1280;
     private static final int HEIGHT = 800;
     private static final double SHARPNESS = 1.5;
+    private static final int KEYS_PER_BATCH = 1_000;
     private static final List<String> KEYS = List.of("hello", "lunch", "tea", "fruit", "bread");
 
     private static RealCluster cluster;
@@ -107,15 +109,9 @@ class ScreenshotsIT {
     }
 
     private static void takeThePageKeys() throws IOException {
-        StringBuilder lines = new StringBuilder();
-        Map.of("order/", 4_200, "user/", 1_350, "session:", 610, "country/", 249)
-                .forEach((folder, keys) -> {
-                    for (int i = 0; i < keys; i++) {
-                        lines.append(
-                                "{\"key\":\"%s%d\",\"value\":{\"id\":%d}}".formatted(folder, i, i));
-                    }
-                });
-        cluster.send("POST", cluster.url("n1") + "/kv", lines.toString());
+        store("customer/", 100_000);
+        store("order/", 24_000);
+        store("session:", 610);
         cluster.put("n1", "maintenance?ttl=3000", "tonight");
         Page page =
                 chromium.open(
@@ -124,8 +120,26 @@ class ScreenshotsIT {
                                 .setColorScheme(ColorScheme.LIGHT)
                                 .setViewportSize(WIDTH, HEIGHT)
                                 .setDeviceScaleFactor(SHARPNESS));
-        seen(page.locator("#key-list [data-folder]").last()).containsText("1,350");
+        page.getByLabel("Restart n2").click();
+        page.waitForFunction(
+                "document.querySelector('#all-rows [data-node=n2] progress')?.position > 0.3",
+                null,
+                new Page.WaitForFunctionOptions().setTimeout(300_000));
+        seen(page.locator("#all-rows [data-node=n2]")).containsText("missing");
         take(page, "keys.png");
+    }
+
+    private static void store(String folder, int keys) {
+        for (int from = 0; from < keys; from += KEYS_PER_BATCH) {
+            String lines =
+                    IntStream.range(from, Math.min(keys, from + KEYS_PER_BATCH))
+                            .mapToObj(i ->
+                                    "{\"key\":\"%s%d\",\"value\":{\"id\":%d}}"
+                                            .formatted(folder, i, i))
+                            .collect(Collectors.joining());
+            assertThat(cluster.send("POST", cluster.url("n1") + "/kv", lines).statusCode())
+                    .isEqualTo(200);
+        }
     }
 
     @Test

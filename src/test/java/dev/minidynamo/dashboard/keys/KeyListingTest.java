@@ -2,8 +2,15 @@ package dev.minidynamo.dashboard.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.keys.KeyCount.Share;
+import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderPage.Tally;
 import dev.minidynamo.store.storage.KeyFolderQuery;
@@ -14,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How the counts of the nodes become one list. */
@@ -115,5 +123,31 @@ class KeyListingTest {
         assertThat(listing.rows().getLast().count().shares().get("n1"))
                 .isEqualTo(new Share(0, 1, false));
         assertThatThrownBy(() -> KeyListing.nameOf("?")).hasMessageContaining("not valid");
+    }
+
+    @Test
+    void aKeyShowsItsNewestValueAndIsLeftOutIfItsNewestWriteIsADelete() {
+        ClusterSnapshot cluster =
+                new SampleCopies()
+                        .copy("a", "old", 9_000, "n1", "n3")
+                        .copy("a", "new", 5_000, "n2")
+                        .copy("b", "old", 9_000, "n1")
+                        .copy("b", null, 5_000, "n2")
+                        .copy("c", "\0", 5_000, "n1")
+                        .in(SampleSnapshots.healthy(3));
+        Map<Key, KeyCopyComparison> copies =
+                cluster.copies().rows().stream()
+                        .collect(Collectors.toMap(KeyCopyComparison::key, key -> key));
+        KeyFolderQuery query = new KeyFolderQuery("", "", "", 9);
+
+        KeyListing listing =
+                KeyListing.of(query, Map.of("n1", page(1, "a", "b", "c", "d")), true, "");
+
+        assertThat(listing.withValues(copies).rows())
+                .extracting(KeyListing.Row::name, KeyListing.Row::values)
+                .containsExactly(
+                        tuple("a", List.of(new ValueLabel("new", true))),
+                        tuple("c", List.of(new ValueLabel("binary or large", false))),
+                        tuple("d", List.of()));
     }
 }

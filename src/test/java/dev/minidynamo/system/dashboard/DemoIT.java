@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 
 /**
  * The steps of {@code docs/demo.md} on the live cluster, on a projector with 1024×768 pixels. It
@@ -68,6 +70,7 @@ class DemoIT {
         twoAnswers();
         theCartKeepsBoth();
         strictOnBothSides();
+        aTableIsImported();
         aNodeJoins();
 
         assertThat(chromium.scriptErrors()).isEmpty();
@@ -197,8 +200,19 @@ class DemoIT {
         heal();
     }
 
-    private void aNodeJoins() {
+    private void aTableIsImported() {
         page.keyboard().press("v");
+        page.locator("[data-nav=keys]").click();
+        page.locator("#import").click();
+        page.locator("#import-sample").click();
+        page.getByText("Import 100,000 keys").click();
+        patiently(() -> page.locator("#show-keys").isVisible());
+        page.locator("[data-nav=keys]").click();
+        eachNodeHasAbout(4, 75_000);
+    }
+
+    private void aNodeJoins() {
+        page.locator("[data-nav=live]").click();
         seen(page.locator("#copies")).isVisible();
         seen(page.locator("#stream")).hasAttribute("data-state", "live");
         page.keyboard().press("m");
@@ -206,14 +220,40 @@ class DemoIT {
         Locator preview = page.locator("#plan");
         screen.shows(preview, "With hash modulo number of nodes, it would change for 80 %.");
         seen(preview).containsText("n5 will take about 19 % of all copies");
+        seen(preview).containsText(Pattern.compile("(\\d,\\d{3} keys from n\\d.*){4}"));
 
         page.keyboard().press("Escape");
         seen(preview).hasCount(0);
         page.locator("#add-node").click();
         preview.getByText("Add n5").click();
-        await().atMost(Duration.ofMinutes(2))
-                .pollInSameThread()
-                .until(() -> page.locator(".sentence").textContent().startsWith("5 of 5"));
+        page.locator("[data-nav=keys]").click();
+        patiently(() ->
+                customers().filter(new Locator.FilterOptions().setHasText("missing")).count() > 0);
+        takePictures();
+        eachNodeHasAbout(5, 60_000);
+        assertThat(violations(page)).isEmpty();
+    }
+
+    /** Returns what each node has of the imported folder. */
+    private Locator customers() {
+        return page.locator("[id='row-customer%2F'] .has");
+    }
+
+    private void eachNodeHasAbout(int nodes, int keys) {
+        patiently(() ->
+                String.join(" ", customers().allTextContents()).strip().matches("[\\d,\\s]+")
+                        && customers().count() == nodes);
+        List<Integer> shown =
+                customers().allTextContents().stream()
+                        .map(text -> Integer.valueOf(text.strip().replace(",", "")))
+                        .toList();
+        assertThat(shown).allMatch(count -> Math.abs(count - keys) < keys / 8);
+        assertThat(shown.stream().mapToInt(Integer::intValue).sum()).isEqualTo(300_000);
+        takePictures();
+    }
+
+    private static void patiently(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(5)).pollInSameThread().until(condition);
     }
 
     private void toTheBigScreen() {
@@ -273,6 +313,10 @@ class DemoIT {
     /** Checks that every text of the screen is whole and large, and takes its pictures. */
     private void endOfStep() {
         screen.isLegible();
+        takePictures();
+    }
+
+    private void takePictures() {
         pictures++;
         for (ColorScheme theme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));

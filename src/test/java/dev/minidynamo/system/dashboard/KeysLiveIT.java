@@ -1,0 +1,246 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The page Keys follows the cluster without a reload. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KeysLiveIT extends DashboardFixture {
+
+    /** For work on 100,000 keys, on a busy machine. */
+    private static final double LONG_MILLIS = 300_000;
+
+    private Page page;
+
+    private void open(String query) {
+        page = chromium.open(cluster.dashboardUrl() + "/keys?" + query);
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+    }
+
+    private static void store(String prefix, int keys) {
+        String lines =
+                IntStream.range(0, keys)
+                        .mapToObj(i -> "{\"key\":\"%s%02d\",\"value\":\"v\"}".formatted(prefix, i))
+                        .collect(Collectors.joining("\n"));
+        assertThat(cluster.send("POST", cluster.url("n1") + "/kv?w=3", lines).statusCode())
+                .isEqualTo(200);
+    }
+
+    private Locator row(String name) {
+        return page.locator("#list-rows tr").filter(new Locator.FilterOptions().setHasText(name));
+    }
+
+    private Locator share(String name, String node) {
+        return row(name).locator("[data-node=" + node + "]");
+    }
+
+    private void press(String action, String node, String condition) {
+        page.getByLabel(action + " " + node).click();
+        seen(page.locator("#node-" + node)).hasAttribute("data-condition", condition);
+    }
+
+    /** Returns the time of the count that the dashboard gives to a page with this list. */
+    private static String countedAt(String query) {
+        String list =
+                cluster.send("GET", cluster.dashboardUrl() + "/keys/list?" + query, null).body();
+        return Pattern.compile("data-moment=\"\\d+\"")
+                .matcher(list)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+    }
+
+    private void awaitUpdate() {
+        page.waitForResponse(response -> response.url().contains("/keys/list"), () -> {});
+    }
+
+    @Test
+    void theListShowsWritesExpiriesAndFaultsAndKeepsTheFocusAndItsPlace() {
+        store("live/k", 20);
+        open("prefix=live/");
+        page.setViewportSize(1400, 500);
+        Locator link = row("live/k15").locator("a");
+        link.focus();
+        double top = link.boundingBox().y;
+        assertThat(page.evaluate("scrollY")).isNotEqualTo(0);
+
+        cluster.kill("n2");
+        cluster.put("n1", "live/a/1", "x");
+        cluster.put("n1", "live/a/2", "x");
+        cluster.put("n1", "live/k15", "changed");
+        seen(row("live/k15")).containsText("changed");
+        seen(share("live/a/", "n3")).hasText("2");
+        seen(share("live/a/", "n2")).containsText("not known");
+        seen(link).isFocused();
+        assertThat(link.boundingBox().y).isCloseTo(top, within(1.0));
+
+        page.getByLabel("Kill n3").click();
+        seen(page.locator("#confirm")).containsText("This stops all writes");
+        page.keyboard().press("Escape");
+        press("Restart", "n2", "up");
+        seen(share("live/a/", "n2")).hasText("2");
+        seen(share("live/k15", "n2")).hasText("✓");
+        assertThat(cluster.ownCopy("n2", "live/k15")).isEqualTo("changed");
+        assertThat(violations(page)).isEmpty();
+
+        cluster.put("n1", "live/brief?ttl=8", "x");
+        seen(row("live/brief")).containsText("expires in");
+        seen(row("live/brief")).hasCount(0);
+    }
+
+    @Test
+    void visitorsShareACountThatIsRepeatedOnlyAfterAChangeAndForAVisiblePage() {
+        store("quiet/", 2);
+        open("prefix=quiet/");
+        cluster.await(
+                "the count stays the same through three updates",
+                () -> {
+                    String before = countedAt("prefix=quiet/");
+                    IntStream.range(0, 3).forEach(_ -> awaitUpdate());
+                    return before.equals(countedAt("prefix=quiet/"));
+                });
+
+        Page hidden = page;
+        DashboardPage.hide(hidden, true);
+        List<String> requests = new ArrayList<>();
+        hidden.onRequest(request -> requests.add(request.url()));
+        open("prefix=quiet/");
+        requests.clear();
+        cluster.put("n1", "quiet/00", "news");
+        seen(row("quiet/00")).containsText("news");
+        awaitUpdate();
+        assertThat(requests).isEmpty();
+
+        DashboardPage.hide(hidden, false);
+        seen(hidden.locator("#list-rows")).containsText("news");
+    }
+
+    @Test
+    void theEditorKeepsItsTextAndItsPlaceEvenIfTheMembersHaveChanged() {
+        store("edited/", 2);
+        open("key=edited/00");
+        Locator editor = page.locator("#key-value");
+        editor.fill("not saved");
+        double top = editor.boundingBox().y;
+
+        DashboardPage.hide(page, true);
+        page.evaluate("document.body.dataset.page = 'of another ring'");
+        cluster.put("n1", "edited/00", "theirs");
+        DashboardPage.hide(page, false);
+
+        seen(row("edited/00")).containsText("theirs");
+        seen(page.locator("body")).not().hasAttribute("data-page", "of another ring");
+        seen(editor).hasValue("not saved");
+        seen(editor).isFocused();
+        assertThat(editor.boundingBox().y).isEqualTo(top);
+    }
+
+    @Test
+    void theResultOfADeletionStaysUntilItIsDismissed() {
+        store("gone/", 3);
+        open("prefix=gone/&deleteFolder");
+        Page asking = page;
+        open("prefix=elsewhere/");
+        asking.locator("#delete-folder-confirmed").click();
+
+        Locator result =
+                page.locator(".job").filter(new Locator.FilterOptions().setHasText("gone/"));
+        seen(result).containsText("Delete gone/ is done. Deleted 3 keys.");
+        page.reload();
+        assertThat(violations(page)).isEmpty();
+        result.getByText("Dismiss").click();
+        seen(result).hasCount(0);
+        seen(page.locator("#key-list")).isFocused();
+        page.reload();
+        seen(result).hasCount(0);
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2)
+    void withoutScriptsTheButtonsLeadBackToTheListAndAFailedDeletionSaysWhatToDo() {
+        store("kept/", 3);
+        String list = cluster.dashboardUrl() + "/keys?prefix=kept%2F";
+        page = chromium.open(list, new Browser.NewContextOptions().setJavaScriptEnabled(false));
+        page.getByLabel("Kill n2").click();
+        seen(page.locator("#key .message")).hasText("n2 was killed.");
+        cluster.await("the dashboard knows it", () -> state().contains("2 of 3 nodes up"));
+        page.getByLabel("Kill n3").click();
+        page.getByText("Kill n3").click();
+        page.waitForURL(list);
+        cluster.await("the dashboard knows it", () -> state().contains("1 of 3 nodes up"));
+
+        page.locator("#delete-folder").click();
+        page.locator("#delete-folder-confirmed").click();
+        seen(page.locator("#job .message")).containsText("Too many nodes were down");
+        page.navigate(list);
+        seen(page.locator(".job").last())
+                .containsText(
+                        "Try again when all nodes are up and connected. Details: n1 answered");
+        page.getByLabel("Dismiss the result of Delete kept/").click();
+        page.waitForURL(list);
+        seen(page.getByText("Delete kept/")).hasCount(0);
+    }
+
+    @Test
+    @Tag("thorough")
+    @Order(Order.DEFAULT + 3)
+    void theBarOfARestartedNodeFillsWithTheGeneratedTable() {
+        open("");
+        press("Kill", "n2", "down");
+        Page importing = chromium.open(cluster.dashboardUrl() + "/keys?import");
+        importing.locator("#import-sample").click();
+        importing.locator("#start-import").click();
+        seen(importing.locator("#job")).isVisible();
+        importing.close();
+        page.evaluate("window.neverReloaded = true");
+        LocatorAssertions.ContainsTextOptions patiently =
+                new LocatorAssertions.ContainsTextOptions().setTimeout(LONG_MILLIS);
+        seen(page.locator("#jobs")).containsText("Stored 100,000 keys.", patiently);
+
+        page.getByLabel("Restart n2").click();
+        Locator bar = share("customer/", "n2").locator("progress");
+        bar.waitFor(new Locator.WaitForOptions().setTimeout(LONG_MILLIS));
+        page.waitForFunction(
+                "bar => bar.position > 0 && bar.position < 1",
+                bar.elementHandle(),
+                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS));
+        seen(bar)
+                .hasAttribute(
+                        "value",
+                        "100000",
+                        new LocatorAssertions.HasAttributeOptions().setTimeout(LONG_MILLIS));
+
+        for (String node : cluster.ids()) {
+            seen(share("customer/", node)).hasText("100,000");
+            long own = cluster.json(node, "/debug/status").at("/store/liveKeys").asLong();
+            seen(page.locator("#all-rows [data-node=" + node + "]"))
+                    .hasText(DisplayFormat.number(own));
+        }
+        seen(row("customer/").locator(".keys")).hasText("100,000");
+        assertThat(page.evaluate("window.neverReloaded")).isEqualTo(true);
+        assertThat(violations(page)).isEmpty();
+    }
+}
