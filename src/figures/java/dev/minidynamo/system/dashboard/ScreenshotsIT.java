@@ -121,8 +121,9 @@ class ScreenshotsIT {
                                 .setViewportSize(WIDTH, HEIGHT)
                                 .setDeviceScaleFactor(SHARPNESS));
         page.getByLabel("Restart n2").click();
+        page.mouse().move(0, 0);
         page.waitForFunction(
-                "document.querySelector('#all-rows [data-node=n2] progress')?.position > 0.3",
+                "() => document.querySelector('#all-rows [data-node=n2] progress')?.position > 0.3",
                 null,
                 new Page.WaitForFunctionOptions().setTimeout(300_000));
         seen(page.locator("#all-rows [data-node=n2]")).containsText("missing");
