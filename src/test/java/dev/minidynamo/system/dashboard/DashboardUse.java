@@ -48,10 +48,10 @@ abstract class DashboardUse {
         page.page().getByText("Load 100 sample keys").click();
 
         seen(page.find("#key .message")).hasText("100 of 100 sample keys were stored.");
-        seen(page.find("#key-list tbody th")).hasText("sample:");
+        seen(page.find("#list-rows th")).hasText("sample:");
         seen(page.find("#key-list tbody .keys")).containsText("100");
         page.find("#key-list tbody a").click();
-        seen(page.find("#key-list tbody th").last()).containsText("024");
+        seen(page.find("#list-rows th").last()).containsText("024");
     }
 
     @Test
