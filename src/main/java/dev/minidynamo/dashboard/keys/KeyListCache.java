@@ -22,10 +22,11 @@ final class KeyListCache {
     static final int MAX_LISTS = 100;
 
     /**
-     * The pause after a count, as a multiple of the time that all watched lists take. With the
-     * garbage collection that follows, counting then needs less than a tenth of a core on a node.
+     * The pause after a count, for each key of the fullest node and each watched list. A key takes
+     * less than a tenth of this to count. The time of the last count is no measure, because it is
+     * mostly waiting while the nodes are busy, which is when the list changes.
      */
-    private static final int PAUSE_PER_COUNT = 15;
+    private static final Duration PAUSE_PER_KEY = Duration.ofNanos(8_000);
 
     /** A visible page asks every second or, if it polls, every three seconds. */
     static final Duration WATCHED = Duration.ofSeconds(10);
@@ -33,17 +34,24 @@ final class KeyListCache {
     /**
      * One count of a list.
      *
-     * @param cost the time that a node has needed for it
      * @param state the state before the count; null if a running node has failed to count
      */
-    record Count(KeyListing listing, long atMillis, Duration cost, @Nullable State state) {}
+    record Count(KeyListing listing, long atMillis, @Nullable State state) {}
 
-    /** What the nodes report without counting. While it is the same, so is every list. */
-    record State(long ringFingerprint, List<NodeState> nodes) {
+    /**
+     * What the nodes report without counting. While it is the same, so is every list.
+     *
+     * @param mostKeys the entries in the largest index, which a count has to go through
+     */
+    record State(long ringFingerprint, long mostKeys, List<NodeState> nodes) {
 
         static State of(ClusterSnapshot snapshot) {
             return new State(
                     snapshot.ring().fingerprint(),
+                    snapshot.running()
+                            .mapToLong(node -> node.report().store().keys())
+                            .max()
+                            .orElse(0),
                     snapshot.running().map(node -> NodeState.of(snapshot, node)).toList());
         }
     }
@@ -82,11 +90,11 @@ final class KeyListCache {
         if (last == null) {
             return null;
         }
-        long cost = lists.values().stream().mapToLong(entry -> entry.count.cost.toNanos()).sum();
+        long pause = PAUSE_PER_KEY.toNanos() * state.mostKeys * lists.size();
         boolean due =
                 !last.counting
                         && !state.equals(last.count.state)
-                        && now - last.countedNanos >= PAUSE_PER_COUNT * cost;
+                        && now - last.countedNanos >= pause;
         lists.putLast(query, new Entry(last.count, last.countedNanos, now, last.counting || due));
         return due ? null : last.count;
     }

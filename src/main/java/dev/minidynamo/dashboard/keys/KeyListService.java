@@ -17,10 +17,8 @@ import org.springframework.stereotype.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -41,7 +39,6 @@ public class KeyListService {
     /** What the nodes have answered to one query. */
     private static final class Answers {
         final Map<String, KeyFolderPage> pages = new ConcurrentHashMap<>();
-        final Queue<Duration> times = new ConcurrentLinkedQueue<>();
         final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
         /** Whether a node has not counted, but may do so if it is asked again. */
@@ -92,29 +89,22 @@ public class KeyListService {
         Set<String> counted = answers.pages.keySet();
         boolean quorum = hasEveryWrite(snapshot, counted);
         KeyListing listing;
-        Duration cost;
         if (counted.isEmpty() || (!quorum && !answers.refusing.isEmpty())) {
-            long start = System.nanoTime();
             listing = keys.list(query, cursor, NOT_COUNTED);
-            cost = Duration.ofNanos(System.nanoTime() - start);
         } else {
             // Hints can have writes that all of these nodes lack.
             boolean noHints = counted.stream().allMatch(node -> snapshot.hintsFor(node) == 0);
             String caveat = quorum ? "" : KeysService.BELOW_QUORUM;
             listing = KeyListing.of(query, answers.pages, quorum && noHints, caveat);
-            // A node that hangs for a moment does not stop the updates for many times as long.
-            cost = answers.times.stream().sorted().toList().get(counted.size() / 2);
         }
         return new Count(
                 listing.withValues(keys.compare(listing.keys(), snapshot)),
                 atMillis,
-                cost,
                 answers.failed ? null : KeyListCache.State.of(snapshot));
     }
 
     private void ask(NodeSnapshot node, KeyFolderQuery query, Answers answers) {
         Body body = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query));
-        long start = System.nanoTime();
         try {
             Response answer =
                     http.send(
@@ -122,7 +112,6 @@ public class KeyListService {
             KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
             if (page != null) {
                 answers.pages.put(node.id(), page);
-                answers.times.add(Duration.ofNanos(System.nanoTime() - start));
             } else if (KeyClient.isUnavailable(answer.status())) {
                 answers.failed = true;
             } else {

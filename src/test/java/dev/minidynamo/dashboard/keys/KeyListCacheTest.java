@@ -25,7 +25,8 @@ import java.util.function.LongFunction;
 /** When the nodes count for open pages, each of which asks once a second. */
 class KeyListCacheTest {
 
-    private static final Duration COST = Duration.ofMillis(200);
+    /** They need a pause of three seconds. */
+    private static final long KEYS = 375_000;
 
     private long seconds;
     private final KeyListCache cache =
@@ -36,11 +37,11 @@ class KeyListCacheTest {
     }
 
     private static Count count(State state) {
-        return new Count(new KeyListing(List.of(), null, null, ""), 0, COST, state);
+        return new Count(new KeyListing(List.of(), null, null, ""), 0, state);
     }
 
     private static State after(long writes) {
-        return new State(0, List.of(new KeyListCache.NodeState("n1", 0, writes, 0, false)));
+        return new State(0, KEYS, List.of(new KeyListCache.NodeState("n1", 0, writes, 0, false)));
     }
 
     /** Returns how often each list is counted in the minute after its first count. */
@@ -70,7 +71,8 @@ class KeyListCacheTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 20", "1, 30, 20", "4, 2, 5"})
-    void allVisitorsAndListsShareTheTimeForCountingEvenly(int lists, int visitors, int countsOfEach) {
+    void allVisitorsAndListsShareTheTimeForCountingEvenly(
+            int lists, int visitors, int countsOfEach) {
         assertThat(counts(lists, visitors, KeyListCacheTest::after)).containsOnly(countsOfEach);
     }
 
