@@ -182,7 +182,8 @@ class LessonsIT {
     void noMessageCoversAHintOrAnotherMessage(String lesson) {
         Page page = open("?lesson=" + lesson);
         seen(page.locator("#count")).containsText("1 of ");
-        assertThat(page.evaluate(COVERED, ".hint text, .chip-message[visibility=visible] text")).isEqualTo(List.of());
+        assertThat(page.evaluate(COVERED, ".hint text, .chip-message[visibility=visible] text"))
+                .isEqualTo(List.of());
     }
 
     @Test
