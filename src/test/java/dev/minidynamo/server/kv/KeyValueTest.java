@@ -152,7 +152,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "GET|/kv?limit=0|400|limit",
                 "PUT|/kv?key=my+key|400|%20",
                 "GET|/kv?prefix=a+b|400|%2B",
-                "POST|/kv/a|405|not supported",
+                "POST|/kv/a|405|use PUT",
                 "PATCH|/kv/a|405|not supported",
                 "GET|/nothing|404|there is no resource",
                 "GET|/kv/absent|404|no value",
