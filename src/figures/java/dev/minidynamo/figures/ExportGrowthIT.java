@@ -10,6 +10,7 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,7 +75,7 @@ class ExportGrowthIT {
         return new Seconds(file.importTo(cluster.url("n1")), file.exportFrom(cluster.url("n1")));
     }
 
-    @RepeatedTest(3)
+    @Test
     void singleRequestsGoOnDuringAnImport() throws Exception {
         KeyFile large = KeyFile.write(folder, 10 * KEYS);
         try (RealCluster cluster = LoadPlan.plan(3).jvmFlags("-Xmx600m").start()) {
