@@ -62,8 +62,7 @@ public class FolderDeletion {
 
     private KeyJob.Result run(KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
         KeyClient client = keys.patientClient();
-        KeyJob.Result result = delete(client, job, prefix, counted);
-        return new KeyJob.Result(result.good(), (result.text() + " " + client.warning()).strip());
+        return delete(client, job, prefix, counted).withWarning(client.warning());
     }
 
     private KeyJob.Result delete(

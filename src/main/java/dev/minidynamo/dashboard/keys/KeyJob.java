@@ -6,7 +6,13 @@ import org.jspecify.annotations.Nullable;
 public final class KeyJob {
 
     /** How a job has ended. */
-    public record Result(boolean good, String text) {}
+    public record Result(boolean good, String text) {
+
+        /** Adds what the client says about writes that may still win, if it says anything. */
+        Result withWarning(String warning) {
+            return warning.isEmpty() ? this : new Result(false, text + " " + warning);
+        }
+    }
 
     private final String id;
     private final String title;

@@ -322,10 +322,7 @@ public class PageImport {
 
         KeyJob.Result run() {
             KeyClient nodes = keys.patientClient();
-            KeyJob.Result result = store(nodes);
-            return new KeyJob.Result(
-                    result.good() && nodes.warning().isEmpty(),
-                    (result.text() + " " + nodes.warning()).strip());
+            return store(nodes).withWarning(nodes.warning());
         }
 
         private KeyJob.Result store(KeyClient nodes) {

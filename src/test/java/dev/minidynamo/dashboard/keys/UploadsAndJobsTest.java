@@ -28,6 +28,15 @@ class UploadsAndJobsTest {
     }
 
     @Test
+    void aJobWhoseWritesMayStillWinIsNoSuccess() {
+        KeyJob.Result deleted = new KeyJob.Result(true, "Deleted 2 keys.");
+
+        assertThat(deleted.withWarning("")).isEqualTo(deleted);
+        assertThat(deleted.withWarning("n1 did not answer a write."))
+                .isEqualTo(new KeyJob.Result(false, "Deleted 2 keys. n1 did not answer a write."));
+    }
+
+    @Test
     void aFileIsPutTogetherFromItsPartsUpToItsLimit() throws IOException {
         String id = add("01234");
         uploads.append(id, 5, "56789".getBytes(StandardCharsets.UTF_8));
