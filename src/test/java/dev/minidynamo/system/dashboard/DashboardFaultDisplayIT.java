@@ -69,8 +69,8 @@ class DashboardFaultDisplayIT extends DashboardFixture {
 
     @Test
     void aPutReplacesTheTwoValuesThatTheGetBeforeItHasShown() {
-        cluster.put("n1", "cart/ann", "milk");
-        cluster.put("n2", "cart/ann", "bread");
+        assertThat(cluster.put("n1", "cart/ann", "milk")).isEqualTo(204);
+        assertThat(cluster.put("n2", "cart/ann", "bread")).isEqualTo(204);
         DashboardPage page = live();
         page.succeed("get", "cart/ann", "");
         seen(page.result().locator(".fork li")).hasCount(2);

@@ -36,6 +36,7 @@ abstract class DashboardFixture {
     void theClusterIsWhole() {
         post("/control/heal");
         cluster.ids().forEach(cluster::awaitReady);
+        cluster.ids().forEach(cluster::awaitAcquainted);
         cluster.await(
                 "the page calls the cluster whole", () -> state().contains("3 of 3 nodes up"));
     }
