@@ -11,6 +11,7 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -89,6 +90,7 @@ class ContractIT {
     }
 
     @Test
+    @Tag("thorough")
     void theRequestsThatThePageFillsInSucceed() {
         try (Chromium chromium = new Chromium()) {
             Page page = chromium.open(cluster.url("n1") + "/");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 class WrongNodesFileIT {
 
     @Test
+    @Tag("thorough")
     void theFileIsRefusedInTheLogAndInHealth() throws IOException {
         ClusterPlan plan = RealCluster.of(3);
         try (RealCluster cluster = plan.start()) {

@@ -19,6 +19,7 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,7 @@ class KeyFoldersIT {
     }
 
     @Test
+    @Tag("thorough")
     void aTableIsImportedWhileN2IsDeadWhichThenCatchesUpAndItsFolderIsDeleted() {
         cluster.put("n1", "towns/0001", "old");
         cluster.put("n1", "township", "stays");
