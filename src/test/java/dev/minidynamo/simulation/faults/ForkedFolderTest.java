@@ -57,6 +57,7 @@ class ForkedFolderTest {
 
     @ParameterizedTest(name = "{0} nodes, the others {1}, whole folders: {2}")
     @MethodSource("cases")
+    @Tag("thorough")
     void theOtherNodesLoseNothing(int nodes, Others others, boolean whole) {
         SimScript real = new SimScript(nodes, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         List<String> reasonsToEnd = new ArrayList<>();

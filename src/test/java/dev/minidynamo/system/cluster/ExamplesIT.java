@@ -8,6 +8,7 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -60,6 +61,7 @@ class ExamplesIT {
     }
 
     @Test
+    @Tag("thorough")
     void theClientInJavaRuns() throws Exception {
         shows(RealProcess.java(), "-XX:TieredStopAtLevel=1", "examples/Example.java");
     }

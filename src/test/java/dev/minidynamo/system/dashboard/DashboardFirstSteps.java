@@ -11,6 +11,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -90,6 +91,7 @@ abstract class DashboardFirstSteps {
     }
 
     @Test
+    @Tag("thorough")
     void threeStepsLeadThroughTheFirstFailureAndThenToAnImport() {
         Page page = newcomer(1400, 900);
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);

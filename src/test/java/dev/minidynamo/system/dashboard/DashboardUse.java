@@ -275,6 +275,7 @@ abstract class DashboardUse {
     }
 
     @Test
+    @Tag("thorough")
     void aNodeThatDiesByItselfIsShownAsSuchAndStartedAgain() {
         DashboardPage page = live();
 

@@ -150,6 +150,7 @@ class KeyFoldersIT {
     }
 
     @Test
+    @Tag("thorough")
     void aWriteOnTheOtherSideOfASplitIsNotReplacedUnasked() {
         Stream.of("saved", "deleted", "gone")
                 .forEach(key -> cluster.put("n1", "split/" + key + "?w=3", "soup"));

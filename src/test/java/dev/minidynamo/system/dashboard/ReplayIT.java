@@ -149,6 +149,7 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
+    @Tag("thorough")
     void aPersonFindsTheHintWithTheKeyboardAlone() throws Exception {
         killDuringAWrite("brunch");
         DashboardPage dashboard =
