@@ -101,7 +101,7 @@ class HeapIT {
             clients.add(new RawHttp.Kept(port));
         }
         for (RawHttp.Kept client : clients) {
-            client.send("GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            client.send("GET /kv/large?timeout=10000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
         }
         Set<Integer> statuses = new TreeSet<>();
         for (RawHttp.Kept client : clients) {
