@@ -52,8 +52,15 @@ class ImportPageIT {
         assertThat(cluster.log("agent")).doesNotContain("Exception");
     }
 
+    /** Waits until the control's page has loaded. Its script does not notice an earlier change. */
+    private Locator loaded(Locator control) {
+        control.waitFor();
+        page.waitForLoadState();
+        return control;
+    }
+
     private void choose(String name, String text) {
-        page.locator("#import-file")
+        loaded(page.locator("#import-file"))
                 .setInputFiles(
                         new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8)));
     }
@@ -98,7 +105,7 @@ class ImportPageIT {
         seen(folder("shop/eu/")).containsText("shop/eu/ 2 0 all are new");
         seen(folder("shop/").first()).containsText("shop/ 2 2 left as it is");
         seen(folder("all other keys")).containsText("1 1 left as it is");
-        folder("bank/").getByRole(AriaRole.CHECKBOX).check();
+        loaded(folder("bank/")).getByRole(AriaRole.CHECKBOX).check();
         seen(folder("bank/")).containsText("bank/ 1 1 replaces up to 1 value");
         seen(page.locator("#start-import")).hasText("Import 3 keys");
         page.setViewportSize(360, 740);
@@ -139,7 +146,7 @@ class ImportPageIT {
                         + "{\"key\":\"twice/a\",\"values\":[{\"value\":\"1\"},{\"value\":\"2\"}]}");
         seen(page.locator("#plan .message")).containsText("Line 2 has a value of more than 1.0");
         seen(page.locator("#start-import")).isDisabled();
-        folder("huge/").getByRole(AriaRole.CHECKBOX).uncheck();
+        loaded(folder("huge/")).getByRole(AriaRole.CHECKBOX).uncheck();
         seen(page.locator("#plan .message")).containsText("Line 3 has several values");
         folder("twice/").getByRole(AriaRole.CHECKBOX).uncheck();
         importAndSee("Import 1 key", "Stored 1 key.");
@@ -175,7 +182,7 @@ class ImportPageIT {
         page.getByText("Read it without a header").click();
         seen(page.locator("#first-keys")).containsText("stock/10/Bern");
         seen(page.locator("#import-array")).hasCount(0);
-        page.locator("#import-field-1").selectOption("");
+        loaded(page.locator("#import-field-1")).selectOption("");
         seen(page.locator("#import-notes")).containsText("replaced by a later one");
         page.locator("#import-field-1").selectOption("column 2");
         importAndSee("Import 3 keys", "Stored 3 keys.");

@@ -76,6 +76,7 @@ class KeyFoldersIT {
 
         page.locator("#import").click();
         seen(page.locator("#choose")).containsText("up to 256.0 MiB");
+        page.waitForLoadState(); // the page's script sends the file
         assertThat(violations(page)).isEmpty();
         page.locator("#import-file")
                 .setInputFiles(
