@@ -116,7 +116,7 @@ class KeysPageController {
         return withList("parts/key-list :: list", frame.address(), lists::sharedCount);
     }
 
-    /** Returns each node's copy of the open key, for the page's script. */
+    /** Renders the replicas of the selected key. The page's script polls this route. */
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
         return withCopies(frame.view("parts/keys"), frame.address().key(), seen);

@@ -101,6 +101,7 @@ class HeapIT {
             clients.add(new RawHttp.Kept(port));
         }
         for (RawHttp.Kept client : clients) {
+            // On a busy machine, all reads would exceed the default timeout.
             client.send("GET /kv/large?timeout=10000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
         }
         Set<Integer> statuses = new TreeSet<>();

@@ -52,7 +52,7 @@ class ImportPageIT {
         assertThat(cluster.log("agent")).doesNotContain("Exception");
     }
 
-    /** Waits until the control's page has loaded. Its script does not notice an earlier change. */
+    /** Waits for the control and the page's script, which misses input made before it loads. */
     private Locator loaded(Locator control) {
         control.waitFor();
         page.waitForLoadState();
