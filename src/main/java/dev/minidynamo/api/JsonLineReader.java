@@ -83,7 +83,8 @@ public final class JsonLineReader implements KeySource {
     }
 
     /**
-     * Returns a reader that also knows the fields {@code get}, {@code delete} and {@code context}.
+     * Returns a reader that also knows the fields {@code get}, {@code delete}, {@code context} and
+     * {@code ttl}.
      */
     public static JsonLineReader ofBatch(InputStream in) {
         return new JsonLineReader(in, true);
@@ -167,6 +168,7 @@ public final class JsonLineReader implements KeySource {
         byte @Nullable [] bytes;
         @Nullable String contentType;
         long expiresAtMillis = Cell.NEVER;
+        long ttlMillis;
         @Nullable List<ValueToWrite> values;
         String context = "";
         boolean json;
@@ -191,7 +193,14 @@ public final class JsonLineReader implements KeySource {
                 throw new InvalidInputException(
                         "\"contentType\" must be at most 255 characters of printable ASCII.");
             }
-            return new ValueToWrite(bytes, type, 0, expiresAtMillis);
+            return new ValueToWrite(bytes, type, ttlMillis, expiresAtMillis);
+        }
+
+        /** Gives the line's time to live to one of its values, unless that has its own expiry. */
+        private ValueToWrite withTtl(ValueToWrite value) {
+            return value.ttlMillis() == 0 && value.expiresAtMillis() == Cell.NEVER
+                    ? new ValueToWrite(value.bytes(), value.contentType(), ttlMillis)
+                    : value;
         }
 
         KeyLine toLine(boolean batch) {
@@ -201,13 +210,19 @@ public final class JsonLineReader implements KeySource {
                 throw new InvalidInputException(
                         "a line can only store, delete or get its key, and a get has no context.");
             }
+            if ((get || delete) && ttlMillis != 0) {
+                throw new InvalidInputException("only a line that stores a value has a \"ttl\".");
+            }
             if (get || delete) {
                 return (get ? KeyLine.get(name) : KeyLine.delete(name)).replacing(context);
             }
             if (values != null && (bytes != null || (batch && values.isEmpty()))) {
                 throw needsValue();
             }
-            List<ValueToWrite> all = values == null ? List.of(toValue()) : values;
+            List<ValueToWrite> all =
+                    values == null
+                            ? List.of(toValue())
+                            : values.stream().map(this::withTtl).toList();
             return new KeyLine(KeyLine.Action.PUT, name, all, context);
         }
 
@@ -248,6 +263,9 @@ public final class JsonLineReader implements KeySource {
                 readField(parser, name, fields, nested);
             }
         }
+        if (fields.ttlMillis != 0 && fields.expiresAtMillis != Cell.NEVER) {
+            throw new InvalidInputException("\"ttl\" and \"expiresAtMillis\" exclude each other.");
+        }
         return fields;
     }
 
@@ -265,6 +283,7 @@ public final class JsonLineReader implements KeySource {
             case "expiresAtMillis" -> fields.expiresAtMillis = expiry(parser);
             case String list when list.equals("values") && !nested ->
                     fields.values = values(parser);
+            case String ttl when ttl.equals("ttl") && batch -> fields.ttlMillis = ttlMillis(parser);
             case String get when get.equals("get") && batch -> fields.get = flag(parser, name);
             case String delete when delete.equals("delete") && batch ->
                     fields.delete = flag(parser, name);
@@ -317,6 +336,21 @@ public final class JsonLineReader implements KeySource {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException("\"valueBase64\" is not Base64.");
         }
+    }
+
+    private static long ttlMillis(JsonParser parser) {
+        try {
+            long seconds = Long.parseLong(parser.getString());
+            if (seconds >= 1 && seconds <= KeyLimits.MAX_TTL_SECONDS) {
+                return seconds * 1000;
+            }
+        } catch (NumberFormatException e) {
+            // refused below
+        }
+        throw new InvalidInputException(
+                "\"ttl\" must be a whole number of seconds from 1 to "
+                        + KeyLimits.MAX_TTL_SECONDS
+                        + ".");
     }
 
     private static long expiry(JsonParser parser) {

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.keys;
 import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.api.ListCursor;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Cell;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -177,9 +177,7 @@ public record KeyListing(
 
     /** A cursor has the form of those of {@code /kv}, so that saved addresses keep their place. */
     static String cursorOf(String name) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(name.getBytes(StandardCharsets.ISO_8859_1));
+        return ListCursor.encode(name.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Returns the name that a cursor has; throws a {@link KeysException} if it has none. */
@@ -187,9 +185,7 @@ public record KeyListing(
         try {
             return cursor.isEmpty()
                     ? ""
-                    : new String(
-                            Key.of(Base64.getUrlDecoder().decode(cursor)).bytes(),
-                            StandardCharsets.ISO_8859_1);
+                    : new String(ListCursor.decode(cursor).bytes(), StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {
             throw new KeysException("The cursor in this address is not valid.");
         }

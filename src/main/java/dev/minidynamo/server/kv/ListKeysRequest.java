@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.api.ListCursor;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
@@ -15,7 +16,6 @@ import dev.minidynamo.store.protocol.Request.Scan;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -51,7 +51,7 @@ record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
         int limit = (int) query.number("limit", 1, KeyLimits.MAX_PAGE_KEYS, DEFAULT_LIMIT);
         QuorumMode mode = query.mode(options.defaultMode());
         return new ListKeysRequest(
-                new Scan(prefix, cursor(query.text("cursor")), limit),
+                new Scan(prefix, cursor(query.text("cursor"), prefix), limit),
                 query.flag("values", false),
                 new OperationOptions(
                         query.r(ringView.config(mode)),
@@ -61,27 +61,33 @@ record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
                         query.flag("repair", true)));
     }
 
-    private static @Nullable Key cursor(@Nullable String text) {
+    private static @Nullable Key cursor(@Nullable String text, byte[] prefix) {
         if (text == null || text.isEmpty()) {
             return null;
         }
-        try {
-            return Key.of(Base64.getUrlDecoder().decode(text));
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "cursor is \""
-                            + ProblemException.excerpt(text)
-                            + "\"; it must be the cursor of the previous page");
+        if (ListCursor.isNullWord(text, prefix)) {
+            throw invalidCursor(text);
         }
+        try {
+            return ListCursor.decode(text);
+        } catch (IllegalArgumentException e) {
+            throw invalidCursor(text);
+        }
+    }
+
+    private static ProblemException invalidCursor(String text) {
+        return ProblemException.badRequest(
+                "cursor is \""
+                        + ProblemException.excerpt(text)
+                        + "\"; it must be the cursor of the previous page, or empty for the first"
+                        + " page");
     }
 
     static KeyPage json(ListOutcome.Page page) {
         Key next = page.next();
         return new KeyPage(
                 IntStream.range(0, page.entries().size()).mapToObj(i -> entry(page, i)).toList(),
-                next == null
-                        ? null
-                        : Base64.getUrlEncoder().withoutPadding().encodeToString(next.bytes()));
+                next == null ? null : ListCursor.encode(next.bytes()));
     }
 
     private static KeyPage.Entry entry(ListOutcome.Page page, int index) {

@@ -151,7 +151,7 @@ class BatchRouteTest {
                 "{\"key\":\"a\",\"value\":\"1\",\"get\":true}|can only store, delete or get",
                 "{\"key\":\"a\",\"delete\":\"yes\"}|is not true or false",
                 "{\"key\":\"a\",\"delete\":false}|needs a \"value\"",
-                "{\"key\":\"a\",\"value\":\"1\",\"ttl\":5}|\"ttl\" is unknown",
+                "{\"key\":\"a\",\"value\":\"1\",\"age\":5}|\"age\" is unknown",
                 "{\"key\":\"a\",\"value\":\"1\",\"expiresAtMillis\":0}|before 2001",
                 "{\"key\":\"a\",\"value\":\"1\",\"contentType\":\"é\"}|printable ASCII",
                 "{\"key\":\"a\",\"values\":[{\"value\":\"1\"},{\"value\":\"2\"}]}|keeps several"
@@ -240,6 +240,54 @@ class BatchRouteTest {
         JsonNode page = list("values=true&mode=strict");
         assertThat(page.at("/keys/0/value").asString()).isEqualTo("1");
         assertThat(page.at("/keys/1/valueBase64").asString()).isEqualTo("AA==");
+    }
+
+    @Test
+    void theTtlOfALineCountsFromTheTimeOfTheWrite() throws IOException {
+        long before = System.currentTimeMillis();
+        post(
+                """
+                {"key":"a","value":"1","ttl":600}
+                {"key":"cart/a","ttl":600,"values":[{"value":"milk"},{"value":"tea","ttl":6000}]}
+                """);
+        long after = System.currentTimeMillis();
+
+        List<JsonNode> expiries = list("values=true").findValues("expiresAtMillis");
+        assertThat(
+                        List.of(
+                                expiries.get(0).asLong() - 600_000,
+                                expiries.get(1).asLong() - 600_000,
+                                expiries.get(2).asLong() - 6_000_000))
+                .allSatisfy(written -> assertThat(written).isBetween(before, after));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'value':1,'ttl':0",
+                "'value':1,'ttl':1.5",
+                "'value':1,'ttl':[1]",
+                "'value':1,'ttl':999999999",
+                "'value':1,'ttl':1,'expiresAtMillis':1500000000000",
+                "'get':true,'ttl':1"
+            })
+    void aWrongTtlIsRefused(String fields) throws IOException {
+        RawHttp.Answer answer = post(GOOD + ("{'key':'a'," + fields + "}").replace('\'', '"'));
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("line 2", "ttl").doesNotContain("unknown");
+        assertThat(node.replica.cells).isEmpty();
+    }
+
+    @Test
+    void aListGoesOnAfterTheKeyWhoseBase64IsTheWordNull() throws IOException {
+        post("{\"keyEncoded\":\"%9E%E9e\",\"value\":1} {\"keyEncoded\":\"%9E%FF\",\"value\":2}");
+
+        String cursor = list("limit=1").path("cursor").asString();
+
+        for (String query : List.of("cursor=" + cursor, "prefix=%9E&cursor=null")) {
+            assertThat(list(query).findValuesAsString("keyEncoded")).containsExactly("%9E%FF");
+        }
     }
 
     @Test
