@@ -44,6 +44,9 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
             "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'"
                     + " blob:; worker-src blob:; frame-ancestors 'self'";
 
+    /** The style sheet of Swagger UI contains its icons. */
+    private static final String SWAGGER_POLICY = POLICY.replace("img-src", "img-src data:");
+
     private record Problem(String title, int status, String detail) {}
 
     private static final Problem READ_ONLY =
@@ -85,7 +88,11 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
 
     private static String policyFor(HttpServletRequest request) {
         String path = UrlPathHelper.defaultInstance.getPathWithinApplication(request);
-        return path.equals(SANDBOX) ? SANDBOX_POLICY : POLICY;
+        return switch (path) {
+            case SANDBOX -> SANDBOX_POLICY;
+            case "/swagger-ui.html" -> SWAGGER_POLICY;
+            default -> POLICY;
+        };
     }
 
     /**

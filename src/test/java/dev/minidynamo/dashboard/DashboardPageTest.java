@@ -277,6 +277,15 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
+    void theDescriptionOfTheApiHasOnlyThePathsThatTheDashboardServes() throws Exception {
+        assertThat(body(get("/swagger-ui.html"))).contains("./swagger-ui/start.js");
+        assertThat(body(get("/swagger-ui/start.js"))).contains("SwaggerUIBundle");
+        assertThat(body(get("/v3/api-docs")))
+                .contains("\"/kv/{key}\"")
+                .doesNotContain("\"/health\"");
+    }
+
+    @Test
     void anUnknownPathIsAnsweredWithProblemDetails() throws Exception {
         mvc.perform(get("/nothing"))
                 .andExpect(status().isNotFound())
