@@ -25,6 +25,7 @@ import java.util.Objects;
  * @param version null if the node does not report it
  * @param commit the commit of the node's build; null if it is unknown
  * @param ringEpoch the epoch of the ring, which grows with each change
+ * @param nodesFileDifference what its {@code nodes.json} says and the cluster does not do, or empty
  * @param links the active link faults, by peer
  * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
  *     because some of their data may be missing; each as its first and last partition
@@ -47,6 +48,7 @@ public record NodeReport(
         CoordinatorStatus coordinator,
         FailureDetectorStatus peers,
         List<NodeProblem> problems,
+        String nodesFileDifference,
         List<NodeEvent> events,
         Map<String, Link> links,
         @Nullable List<List<Integer>> pendingPartitions,
@@ -54,7 +56,9 @@ public record NodeReport(
         @Nullable DiskSpace disk) {
 
     public NodeReport {
-        problems = Objects.requireNonNullElse(problems, List.of()); // Older nodes do not send it.
+        // Older nodes do not send these.
+        nodesFileDifference = Objects.requireNonNullElse(nodesFileDifference, "");
+        problems = Objects.requireNonNullElse(problems, List.of());
     }
 
     /** The file system that has the node's data folder. */

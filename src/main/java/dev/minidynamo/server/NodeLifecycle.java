@@ -6,10 +6,12 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeEventLog;
+import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.protocol.LinkFaults;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
@@ -33,6 +35,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final HttpTransport transport;
     private final LinkFaults linkFaults;
     private final long drainMillis;
+    private final NodesFileDifference.Source fileSource;
     private volatile boolean running;
 
     NodeLifecycle(
@@ -40,12 +43,14 @@ public class NodeLifecycle implements SmartLifecycle {
             EventLoop loop,
             HttpTransport transport,
             LinkFaults linkFaults,
-            ApiOptions options) {
+            ApiOptions options,
+            ObjectProvider<NodesFileDifference.Source> fileSource) {
         this.node = node;
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
         this.drainMillis = options.timeouts().drainMillis();
+        this.fileSource = fileSource.getIfAvailable(() -> NodesFileDifference.Source.DEFAULT);
     }
 
     @Override
@@ -56,6 +61,8 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
                     node.gossip().onLeft(this::endProcess);
                     node.ringChanges().setDrainMillis(drainMillis);
+                    node.ringChanges().setFileSource(fileSource);
+                    node.onFileDifference(NodeLifecycle::logFileDifference);
                     node.failureDetector()
                             .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
                     node.onSetAside(notice -> LOG.warn("{}", notice));
@@ -68,6 +75,14 @@ public class NodeLifecycle implements SmartLifecycle {
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });
         running = true;
+    }
+
+    private static void logFileDifference(String difference) {
+        if (difference.isEmpty()) {
+            LOG.info("The cluster follows nodes.json now.");
+        } else {
+            LOG.warn("{}", difference);
+        }
     }
 
     private void endProcess() {

@@ -67,6 +67,7 @@ public final class NodeEventLog {
     private String fileMessage = "";
     private long reportedSetAside;
     private Consumer<String> setAsideListener = _ -> {};
+    private Consumer<String> fileListener = _ -> {};
 
     NodeEventLog(
             WalStore store,
@@ -95,6 +96,10 @@ public final class NodeEventLog {
 
     void onSetAside(Consumer<String> listener) {
         setAsideListener = listener;
+    }
+
+    void onFileDifference(Consumer<String> listener) {
+        fileListener = listener;
     }
 
     private void add(String kind, String text) {
@@ -160,6 +165,7 @@ public final class NodeEventLog {
         String message = ringChanges.fileDifference();
         if (!message.equals(fileMessage) && ringChanges.fileRefusal().isEmpty()) {
             fileMessage = message;
+            fileListener.accept(message);
             add("nodes_file", message.isEmpty() ? "nodes.json names the members." : message);
         }
         lostHints.forEach((lost, hints) ->

@@ -15,6 +15,7 @@ import java.util.List;
  * @param ringFingerprint in hexadecimal; nodes with different fingerprints refuse each other's
  *     requests
  * @param nodesFileRefusal the reason why the node's {@code nodes.json} is refused, or empty
+ * @param nodesFileDifference what an accepted file says and the cluster does not do, or empty
  */
 public record NodeStatus(
         NodeId node,
@@ -30,6 +31,7 @@ public record NodeStatus(
         CoordinatorStatus coordinator,
         FailureDetectorStatus failureDetector,
         String nodesFileRefusal,
+        String nodesFileDifference,
         List<NodeProblem> problems,
         List<NodeEvent> events) {
 

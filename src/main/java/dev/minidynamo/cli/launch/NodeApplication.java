@@ -15,6 +15,7 @@ import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.node.NodeNotes;
@@ -68,6 +69,11 @@ public final class NodeApplication {
     @Bean
     static ClusterConfig clusterConfig(Startup startup) {
         return startup.membership().cluster();
+    }
+
+    @Bean
+    static NodesFileDifference.Source clusterConfigSource(Startup startup) {
+        return startup.membership().source();
     }
 
     @Bean

@@ -8,6 +8,7 @@ import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.store.membership.NodesFileDifference.Source;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
@@ -32,7 +33,7 @@ import java.util.List;
  *
  * @param joins whether the node is not a member yet and must join
  */
-record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
+record StartupMembership(ClusterConfig cluster, Source source, Member self, boolean joins) {
 
     /** A new node cannot start without this answer, so it waits for a busy member. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
@@ -61,7 +62,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         ClusterConfig cluster = NodesFile.read(settings, DefaultCluster.SIZE, environment);
         Member self = NodesFile.member(flag, name, cluster);
         requireFreeAddresses(settings, tls, self.id(), cluster);
-        return new StartupMembership(cluster, self, false);
+        return new StartupMembership(cluster, sourceOfFile(settings), self, false);
+    }
+
+    private static Source sourceOfFile(Settings settings) {
+        return NodesFile.isDefault(settings.config()) ? Source.DEFAULT : Source.FILE;
     }
 
     /**
@@ -113,7 +118,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         if (saved != null) {
             ClusterConfig cluster =
                     file == null ? updatedByMembers(saved.config(), settings, tls) : file;
-            return new StartupMembership(cluster, self(id, cluster, settings, environment), false);
+            return new StartupMembership(
+                    cluster,
+                    file == null ? Source.MEMBERS : Source.FILE,
+                    self(id, cluster, settings, environment),
+                    false);
         }
         MembersReport found;
         try {
@@ -127,7 +136,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             if (first == null) {
                 throw noAnswer;
             }
-            return new StartupMembership(first, first.member(id), false);
+            return new StartupMembership(first, sourceOfFile(settings), first.member(id), false);
         }
         ClusterConfig cluster = found.config();
         Member self = self(id, cluster, settings, environment);
@@ -139,7 +148,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
                     id.value(),
                     "a new name, because the node at " + self.address() + " already has this one");
         }
-        return new StartupMembership(cluster, self, !member);
+        return new StartupMembership(cluster, Source.MEMBERS, self, !member);
     }
 
     /**

@@ -22,6 +22,18 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         return String.join(", ", parts(false));
     }
 
+    /**
+     * Returns what the first node reports whose {@code nodes.json} the cluster does not follow, or
+     * an empty text.
+     */
+    String nodesFileDifference() {
+        return snapshot.running()
+                .filter(node -> !node.report().nodesFileDifference().isEmpty())
+                .map(node -> node.id() + " reports: " + node.report().nodesFileDifference())
+                .findFirst()
+                .orElse("");
+    }
+
     /** Returns the state that the icon shows: {@code ok}, {@code degraded} or {@code lost}. */
     public String level() {
         if (snapshot.spare() < 0 || snapshot.refusesDefaultRequests()) {

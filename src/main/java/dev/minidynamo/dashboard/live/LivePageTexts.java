@@ -72,6 +72,7 @@ final class LivePageTexts {
         values.put("health.sentence", health.sentence());
         values.put("health.announcement", health.announcement());
         values.put("health.level", health.level());
+        values.put("health.nodesFile", health.nodesFileDifference());
         long faults = snapshot.faults();
         values.put("faults", faults == 0 ? "" : String.valueOf(faults));
     }

@@ -95,6 +95,7 @@ final class DebugController {
                         status.coordinator(),
                         status.failureDetector(),
                         status.problems(),
+                        status.nodesFileDifference(),
                         status.events(),
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(

@@ -150,14 +150,18 @@ final class NodeHealthIndicators {
         });
     }
 
-    /** Whether the node's {@code nodes.json} is one that the ring may follow. */
+    /** Whether the node's {@code nodes.json} is one that the ring may follow, and what differs. */
     @Bean
     HealthIndicator nodesFileHealthIndicator() {
         return fromSample(sample -> {
             String refusal = sample.status().nodesFileRefusal();
-            return refusal.isEmpty()
+            if (!refusal.isEmpty()) {
+                return Health.down().withDetail("why", refusal).build();
+            }
+            String difference = sample.status().nodesFileDifference();
+            return difference.isEmpty()
                     ? Health.up().build()
-                    : Health.down().withDetail("why", refusal).build();
+                    : Health.up().withDetail("difference", difference).build();
         });
     }
 

@@ -116,40 +116,8 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
         return Ring.fingerprintOf(Membership.of(current.config())) != fingerprint;
     }
 
-    /**
-     * Returns a sentence for the operator if the file describes a different ring than the cluster
-     * has, and all nodes together could change to it. Otherwise returns an empty string.
-     */
-    String difference(Membership current) {
-        if (next(current) == null) {
-            return "";
-        }
-        return "nodes.json names "
-                + describe(file)
-                + ", and the cluster has "
-                + describe(current.config())
-                + ". This node goes on with the cluster's ring; to change that, restart every node"
-                + " with the same file. If that is done, the log of "
-                + firstListed(current)
-                + " says what the change waits for."
-                + (current.config().hasQuorumsOf(current.config().withQuorumsOf(file))
-                        ? ""
-                        : " Until then, only sloppy requests use the r and w of nodes.json.");
-    }
-
     /** Returns the members that stay and that the file lists. The first asks for the change. */
     List<NodeId> listed(Membership current) {
         return current.staying().stream().filter(file.ids()::contains).sorted().toList();
-    }
-
-    private String firstListed(Membership current) {
-        return listed(current).stream().map(NodeId::value).findFirst().orElse("a member");
-    }
-
-    private static String describe(ClusterConfig config) {
-        String siblings = config.siblings().isEmpty() ? "" : ", siblings=" + config.siblings();
-        String quorums = ", r=" + config.r() + ", w=" + config.w();
-        String numbers = "n=" + config.n() + quorums + ", vnodes=" + config.vnodes();
-        return config.ids() + " (" + numbers + siblings + ")";
     }
 }

@@ -65,6 +65,8 @@ public final class RingChangeCoordinator {
     private Scheduler.Timer timer = () -> {};
     private boolean leading;
 
+    private NodesFileDifference.Source fileSource = NodesFileDifference.Source.DEFAULT;
+
     /** Why the last change that no operator has asked for was not made, or empty. */
     private String lastObjection = "";
 
@@ -117,10 +119,17 @@ public final class RingChangeCoordinator {
     }
 
     /**
-     * Returns a sentence if {@code nodes.json} differs from the ring; otherwise an empty string.
+     * Returns sentences if {@code nodes.json} differs from the ring and is not refused; otherwise
+     * an empty string.
      */
     public String fileDifference() {
-        return nodesFile.difference(members());
+        return fileRefusal().isEmpty()
+                ? NodesFileDifference.describe(nodesFile, fileSource, members())
+                : "";
+    }
+
+    public void setFileSource(NodesFileDifference.Source source) {
+        fileSource = source;
     }
 
     /**

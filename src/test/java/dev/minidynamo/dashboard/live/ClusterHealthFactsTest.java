@@ -176,6 +176,20 @@ class ClusterHealthFactsTest {
     }
 
     @Test
+    void aFileThatTheClusterDoesNotFollowIsNamedButIsNoFault() {
+        String ring = Long.toHexString(healthy(3).ring().fingerprint());
+        ClusterSnapshot all =
+                told(
+                        healthy(3),
+                        "n2",
+                        Map.of("ringFingerprint", ring, "nodesFileDifference", "It differs."));
+        assertThat(new ClusterHealthFacts(all).nodesFileDifference())
+                .isEqualTo("n2 reports: It differs.");
+        assertThat(new ClusterHealthFacts(all).level()).isEqualTo("ok");
+        assertThat(new ClusterHealthFacts(healthy(3)).nodesFileDifference()).isEmpty();
+    }
+
+    @Test
     void nodesOnAnotherRingAreNamedInTheSentence() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP);
         ClusterSnapshot other =

@@ -75,6 +75,7 @@ class ReadinessTrackerTest {
                         null,
                         new FailureDetectorStatus(0, 0, peers),
                         "",
+                        "",
                         List.of(),
                         List.of());
         return new NodeStatusSample(status, Map.of(), mismatchedPeers, true);

@@ -1,0 +1,80 @@
+package dev.minidynamo.store.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.membership.NodesFileDifference.Source;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+class NodesFileDifferenceTest {
+
+    private static final ClusterConfig FIRST = file("", 8, 2, 2, "cart/");
+    private static final Membership JOINED = Membership.of(FIRST).with(member("n3", ""));
+
+    private static Member member(String id, String zone) {
+        return new Member(new NodeId(id), id + ":1", zone, null);
+    }
+
+    private static ClusterConfig file(String zone, int vnodes, int n, int w, String prefix) {
+        return new ClusterConfig(
+                "test",
+                List.of(member("n1", zone), member("n2", "")),
+                vnodes,
+                n,
+                1,
+                w,
+                List.of(prefix));
+    }
+
+    private static String describe(ClusterConfig file, Source source, Membership current) {
+        return NodesFileDifference.describe(new NodesFileRingChange(file), source, current);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''|8|2|2|a/|siblings=[a/]|siblings=[cart/]|export",
+                "''|9|2|2|cart/|vnodes=9|vnodes=8|export",
+                "''|8|1|1|cart/|n=1, r=1, w=1|n=2, r=1, w=2|export",
+                "a|8|2|2|cart/|n1 in zone a|n1 in no zone|export",
+                "''|8|2|1|cart/|r=1, w=1|r=1, w=2|restart every node",
+                "''|9|2|1|cart/|r=1, w=1|r=1, w=2|vnodes=9"
+            })
+    void afterAJoinEachChangedFieldIsNamed(
+            String zone,
+            int vnodes,
+            int n,
+            int w,
+            String prefix,
+            String ofFile,
+            String ofCluster,
+            String further) {
+        ClusterConfig file = file(zone, vnodes, n, w, prefix);
+        assertThat(describe(file, Source.FILE, JOINED))
+                .startsWith(
+                        "nodes.json names " + ofFile + ", and the cluster has " + ofCluster + ".")
+                .contains(further);
+        assertThat(describe(file, Source.MEMBERS, JOINED)).isEmpty();
+    }
+
+    @Test
+    void aFileNeedNotListANodeThatHasJoined() {
+        assertThat(describe(FIRST, Source.FILE, JOINED)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsNoMemberIsNamedOnlyIfTheOperatorHasListedIt() {
+        Membership smaller = JOINED.without(new NodeId("n2"));
+        assertThat(describe(FIRST, Source.FILE, smaller)).contains("lists [n2]", "nodes add");
+        assertThat(describe(FIRST, Source.DEFAULT, smaller)).isEmpty();
+    }
+}
