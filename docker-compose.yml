@@ -20,6 +20,8 @@ x-program: &program
     DYNAMO_OTHER_SECRET: ${DYNAMO_OTHER_SECRET:-}
     # If this is set, clients of /kv must send it as a bearer token.
     DYNAMO_API_TOKEN: ${DYNAMO_API_TOKEN:-}
+    # The origins of web pages that may use /kv, such as http://localhost:8000.
+    DYNAMO_ORIGINS: ${DYNAMO_ORIGINS:-}
     # The default addresses of commands such as: docker compose exec n1 mini-dynamo status
     MINI_DYNAMO_URL: n1:9001,n2:9002,n3:9003
     MINI_DYNAMO_DASHBOARD: console:8080

@@ -11,6 +11,7 @@ info:
     a bare `+` is refused. A parameter that is not listed is refused too.
 
     If a node requires no token, it accepts only the host names of its cluster, and no requests from pages of other web sites.
+    The setting `origins` lists the sites whose pages may use `/kv`.
     A request with a transfer coding other than `chunked` gets 501. A `Range` is ignored. `server.compression.enabled` compresses
     lists of keys and other answers, but no values, because their `ETag` would change. Browsers run no script in a stored page
     (`Content-Security-Policy: sandbox`).
@@ -171,7 +172,7 @@ paths:
           schema: { type: integer, minimum: 1, maximum: 10000 }
         - name: cursor
           in: query
-          description: The cursor of the previous page.
+          description: The cursor of the previous page. For the first page, leave it out or empty; `null` is refused.
           schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
         - name: values
           in: query
@@ -619,7 +620,7 @@ components:
       description: The API token is needed.
       content: *problem
     Forbidden:
-      description: The node does not know the name in the `Host` header, or the request comes from a page of another web site.
+      description: The node does not know the name in the `Host` header, or the request comes from a page whose origin is not in the setting `origins`.
       content: *problem
     OtherVersion:
       description: The value has another version than the one in `If-Match`, or is newer than `If-Unmodified-Since`.
@@ -810,6 +811,7 @@ components:
           properties:
             key: { type: string }
             keyEncoded: { type: string, description: "The key, percent-encoded." }
+            ttl: { type: integer, minimum: 1, description: "The seconds after which the value expires, instead of `expiresAtMillis`. Each of several `values` can have its own." }
             delete: { type: boolean }
             get: { type: boolean }
             context: { type: string, description: "For a key that keeps siblings, the context of a read, as in `Dynamo-Context`." }

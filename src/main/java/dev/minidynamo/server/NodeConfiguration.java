@@ -235,6 +235,9 @@ public class NodeConfiguration {
                 ApiOptions.Timeouts.DEFAULT.withDrain(settings.drain()),
                 settings.mode(),
                 new ApiOptions.Access(
-                        settings.secrets(), settings.apiToken(), settings.hostNames()));
+                        settings.secrets(),
+                        settings.apiToken(),
+                        settings.hostNames(),
+                        settings.origins()));
     }
 }

@@ -55,7 +55,8 @@ import java.util.function.Consumer;
 /** A node with a real web server, loop, transport and coordinator, and a replica in memory. */
 public final class TestNode implements AutoCloseable {
 
-    public static final ApiOptions.Access OPEN = new ApiOptions.Access(List.of(), null, Set.of());
+    public static final ApiOptions.Access OPEN =
+            new ApiOptions.Access(List.of(), null, Set.of(), List.of());
     public static final ApiOptions OPTIONS =
             new ApiOptions(
                     ApiOptions.Limits.forValueSize(1 << 20),

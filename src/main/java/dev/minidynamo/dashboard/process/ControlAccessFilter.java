@@ -106,6 +106,11 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     public void checkRequestForKeys(RawRequest request) {
         HttpFields headers = request.headers();
         if (needsSecret()) {
+            String origin = headers.get(HttpHeader.ORIGIN);
+            // The preflight request of an allowed origin has been answered before the gate.
+            if (origin != null && headers.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
+                throw HostAndOriginCheck.refusalOfKeys(origin);
+            }
             check(request.method(), headers::get, headers.get(HttpHeader.HOST));
         } else if (!hasBearerSecret(headers.get(HttpHeader.AUTHORIZATION))) {
             checkHost(headers.get(HttpHeader.HOST));

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.proxy;
 
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.BulkRequestRunner;
@@ -53,14 +54,14 @@ final class KeyProxyAttempt extends Request.Wrapper {
         super(request);
         this.original = original;
         this.nodes = nodes;
-        this.headers = forNode(original.headers());
+        this.headers = forNode(request, original.headers());
     }
 
     /**
      * Removes the headers that are meant for the dashboard. Jetty would also remove each header
      * that {@code Connection} names, such as {@code Origin}, and the node could not check it.
      */
-    private static HttpFields forNode(HttpFields original) {
+    private static HttpFields forNode(Request request, HttpFields original) {
         HttpFields.Mutable headers =
                 HttpFields.build(
                         original,
@@ -70,10 +71,14 @@ final class KeyProxyAttempt extends Request.Wrapper {
                                 HttpHeader.COOKIE,
                                 HttpHeader.EXPECT));
         String origin = original.get(HttpHeader.ORIGIN);
-        // A node would take the dashboard's own origin for that of another site.
+        // A node would take the dashboard's own origin for that of another site. For an
+        // origin that the dashboard allows, it would add CORS headers a second time.
         if (origin != null
-                && HostAndOriginCheck.isSameOrigin(
-                        origin, original.get("Sec-Fetch-Site"), original.get(HttpHeader.HOST))) {
+                && (KeyOriginsHandler.hasAllowed(request)
+                        || HostAndOriginCheck.isSameOrigin(
+                                origin,
+                                original.get("Sec-Fetch-Site"),
+                                original.get(HttpHeader.HOST)))) {
             headers.remove(HttpHeader.ORIGIN);
         }
         return headers;

@@ -32,7 +32,7 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
             List.of("dynamo", "server", "spring", "logging", "management");
 
     /** The flags whose value is a list with commas. */
-    private static final Set<String> LIST_FLAGS = Set.of("hosts", "join");
+    private static final Set<String> LIST_FLAGS = Set.of("hosts", "join", "origins");
 
     /**
      * The arguments that keep Spring Boot from reacting to the environment variable {@code

@@ -96,6 +96,11 @@ public final class FlagDefinitions {
                 "--hosts",
                 "NAME[,NAME]",
                 "Additional host names under which clients and proxies reach this server.");
+        addValueFlag(
+                "--origins",
+                "URL[,URL]",
+                "The origins of web pages that may use /kv, such as http://localhost:8000 (default:"
+                        + " none).");
         onOff(
                 "--insecure",
                 "Accept connections from other machines without a secret (default: false).");

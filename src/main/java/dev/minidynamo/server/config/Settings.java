@@ -12,9 +12,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +61,7 @@ import java.util.stream.Stream;
  * @param tls the name of the SSL bundle for TLS
  * @param tlsClientAuth whether clients must present a certificate: none or need
  * @param hosts additional host names under which clients reach the server
+ * @param origins the origins of web pages that may use /kv, such as http://localhost:8000
  * @param insecure whether other machines may connect although there is no secret
  */
 @ConfigurationProperties(SettingsBinder.PREFIX)
@@ -99,6 +103,7 @@ public record Settings(
         @Nullable String tls,
         @DefaultValue("none") String tlsClientAuth,
         List<String> hosts,
+        List<String> origins,
         boolean insecure) {
 
     /** Bounds the work of one comparison, so that repairs leave time for clients. */
@@ -112,6 +117,13 @@ public record Settings(
     /** A timer with a shorter period would keep the event loop busy. */
     private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
+    /** A scheme, a host and an optional port. Extensions of browsers have schemes of their own. */
+    private static final Pattern ORIGIN =
+            Pattern.compile(
+                    "([a-z][a-z0-9+.-]*://(?:[\\w.-]+|\\[[0-9a-f:]+])(?::([1-9]\\d{0,4}))?)/?");
+
+    private static final int MAX_PORT = 65_535;
+
     public Settings {
         // The binder treats an empty text as not set, so it cannot serve as a default value.
         id = Objects.requireNonNullElse(id, "");
@@ -120,6 +132,7 @@ public record Settings(
         published = words(published);
         zone = Objects.requireNonNullElse(zone, "");
         hosts = words(hosts);
+        origins = words(origins).stream().map(Settings::origin).toList();
         if (heap != null) {
             require(
                     heap.matches("[1-9]\\d{0,8}[kKmMgG]"),
@@ -154,6 +167,19 @@ public record Settings(
                 .flatMap(text -> Stream.of(text.split("[,\\s]+")))
                 .filter(word -> !word.isEmpty())
                 .toList();
+    }
+
+    /** Returns an origin as browsers send it: in lower case, without a slash or a default port. */
+    private static String origin(String text) {
+        Matcher parts = ORIGIN.matcher(text.toLowerCase(Locale.ROOT));
+        require(
+                parts.matches()
+                        && (parts.group(2) == null || Integer.parseInt(parts.group(2)) <= MAX_PORT),
+                "origins",
+                text,
+                "origins such as http://localhost:8000, without paths or wildcards, separated by"
+                        + " commas");
+        return parts.group(1).replaceFirst("^(http:.*):80$|^(https:.*):443$", "$1$2");
     }
 
     /** Returns the secrets and the API token, which must never be shown. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
@@ -37,12 +38,15 @@ public final class DashboardRequestGate extends RequestGate {
     private final BodyLimits formLimits;
     private final BodyLimits valueLimits;
     private final @Nullable Handler keyProxy;
+    private final List<String> origins;
 
     /**
      * @param keyProxy receives the requests for keys, with a {@link RawRequest} whose path begins
      *     with {@code /kv}
+     * @param origins the origins whose pages may send such requests
      */
-    public DashboardRequestGate(ServletContextHandler servlets, @Nullable Handler keyProxy) {
+    public DashboardRequestGate(
+            ServletContextHandler servlets, @Nullable Handler keyProxy, List<String> origins) {
         long memory = Runtime.getRuntime().maxMemory() / BODY_HEAP_DIVISOR;
         HttpBodyMemoryBudget budget =
                 new HttpBodyMemoryBudget(memory, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
@@ -53,6 +57,7 @@ public final class DashboardRequestGate extends RequestGate {
         // The node applies its own limit, which may be lower.
         this.valueLimits = new BodyLimits(Settings.MAX_VALUE_BYTES, timeoutMillis, budget);
         this.keyProxy = keyProxy;
+        this.origins = origins;
     }
 
     @Override
@@ -62,6 +67,7 @@ public final class DashboardRequestGate extends RequestGate {
             keyProxy.setServer(server);
             addManaged(keyProxy);
             insertBesideServlets(keyProxy);
+            KeyOriginsHandler.install(server, origins, this::isForKeys);
         }
     }
 

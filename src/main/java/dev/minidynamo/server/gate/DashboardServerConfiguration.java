@@ -1,6 +1,7 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.config.EagerBeans;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ConnectionLimiter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
@@ -33,12 +34,14 @@ public final class DashboardServerConfiguration
     private static final int SHORT_IDLE_TIMEOUT_MILLIS = 1_000;
 
     private final ObjectProvider<ProxyHandler> keyProxy;
+    private final List<String> origins;
 
     /**
      * @param keyProxy the handler for {@code /kv}; only a dashboard has one
      */
-    DashboardServerConfiguration(ObjectProvider<ProxyHandler> keyProxy) {
+    DashboardServerConfiguration(ObjectProvider<ProxyHandler> keyProxy, Settings settings) {
         this.keyProxy = keyProxy;
+        this.origins = settings.origins();
     }
 
     @Override
@@ -62,7 +65,7 @@ public final class DashboardServerConfiguration
 
     private void prepare(Server server) {
         ServletContextHandler servlets = server.getDescendant(ServletContextHandler.class);
-        new DashboardRequestGate(servlets, keyProxy.getIfAvailable()).install(server);
+        new DashboardRequestGate(servlets, keyProxy.getIfAvailable(), origins).install(server);
         LowResourceMonitor monitor = new LowResourceMonitor(server);
         monitor.addLowResourceCheck(
                 new TooManyConnections(server, ConnectionLimiter.maxByOpenFiles()));

@@ -50,7 +50,7 @@ final class NodeAccessCheck {
     /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
     void check(NodeRoute route, Request request) {
         checkPath(route, request.getHttpURI());
-        checkClient(route, request.getHeaders());
+        checkClient(route, request);
         checkMethod(route, request.getMethod(), request.getHttpURI());
     }
 
@@ -85,7 +85,8 @@ final class NodeAccessCheck {
                 || decoded.startsWith(EXPLAIN_PATH);
     }
 
-    private void checkClient(NodeRoute route, HttpFields headers) {
+    private void checkClient(NodeRoute route, Request request) {
+        HttpFields headers = request.getHeaders();
         List<String> tokens =
                 switch (route.access) {
                     case ANYONE -> List.of();
@@ -97,9 +98,13 @@ final class NodeAccessCheck {
             if (route.access != NodeRoute.Access.ANYONE || secrets.isEmpty()) {
                 checkHost(headers);
             }
-            checkOrigin(headers);
+            checkOrigin(route, request);
         } else if (!AuthorizationHeader.match(
                 tokens, AuthorizationHeader.of(headers.get(HttpHeader.AUTHORIZATION), "Bearer"))) {
+            if (route == NodeRoute.KEYS
+                    && headers.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
+                checkOrigin(route, request); // a preflight request never has the token
+            }
             throw new ProblemException(
                             401, "this path requires a bearer token in the Authorization header")
                     .header("WWW-Authenticate", "Bearer");
@@ -119,13 +124,19 @@ final class NodeAccessCheck {
         }
     }
 
-    private static void checkOrigin(HttpFields headers) {
+    private static void checkOrigin(NodeRoute route, Request request) {
+        HttpFields headers = request.getHeaders();
         String origin = headers.get(HttpHeader.ORIGIN);
         if (origin != null
+                && !KeyOriginsHandler.hasAllowed(request)
                 && !HostAndOriginCheck.isSameOrigin(
                         origin, headers.get("Sec-Fetch-Site"), headers.get(HttpHeader.HOST))) {
-            throw new ProblemException(
-                    403, "requests from web pages of other origins are not allowed");
+            throw route == NodeRoute.KEYS
+                    ? HostAndOriginCheck.refusalOfKeys(origin)
+                    : new ProblemException(
+                            403,
+                            "requests from web pages of other origins are not allowed; the setting"
+                                    + " origins opens only /kv");
         }
     }
 

@@ -15,11 +15,13 @@ import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -50,6 +52,7 @@ public final class NodeRequestGate extends RequestGate {
             new PreEncodedHttpField("Content-Security-Policy", "sandbox");
 
     private final NodeAccessCheck accessCheck;
+    private final List<String> origins;
     private final KeyService keyService;
     private final ActuatorPaths actuatorPaths;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
@@ -66,6 +69,7 @@ public final class NodeRequestGate extends RequestGate {
             ActuatorPaths actuatorPaths,
             long maxUploadBytes) {
         this.accessCheck = new NodeAccessCheck(options.access(), ringView);
+        this.origins = options.access().origins();
         this.keyService = keyService;
         this.actuatorPaths = actuatorPaths;
         for (NodeRoute route : NodeRoute.values()) {
@@ -74,6 +78,12 @@ public final class NodeRequestGate extends RequestGate {
         this.uploadLimits =
                 Objects.requireNonNull(limits.get(NodeRoute.OTHER)).forUploads(maxUploadBytes);
         this.keyBatchLimits = Objects.requireNonNull(limits.get(NodeRoute.KEYS)).forKeyBatches();
+    }
+
+    @Override
+    public void install(Server server) {
+        super.install(server);
+        KeyOriginsHandler.install(server, origins, path -> NodeRoute.of(path) == NodeRoute.KEYS);
     }
 
     @Override

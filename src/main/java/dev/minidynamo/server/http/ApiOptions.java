@@ -88,8 +88,13 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
      * @param secrets those that are accepted from operators and other nodes; none are needed if
      *     there are none
      * @param hosts additional host names of the node, besides those of the cluster
+     * @param origins the origins whose pages may use {@code /kv}
      */
-    public record Access(List<String> secrets, @Nullable String apiToken, Set<String> hosts) {
+    public record Access(
+            List<String> secrets,
+            @Nullable String apiToken,
+            Set<String> hosts,
+            List<String> origins) {
 
         /** Omits the secrets. */
         @Override

@@ -48,6 +48,19 @@ public final class HostAndOriginCheck {
         return names.contains(host) || IP_ADDRESS.matcher(host).matches();
     }
 
+    /** Returns the answer to a page that may not use {@code /kv}. */
+    public static ProblemException refusalOfKeys(String origin) {
+        String advice =
+                origin.equals("null")
+                        ? "load the page from a web server, not from a file, and add its origin"
+                        : "add " + ProblemException.excerpt(origin);
+        return new ProblemException(
+                403,
+                "requests from web pages of other origins are not allowed; "
+                        + advice
+                        + " with --origins or DYNAMO_ORIGINS");
+    }
+
     /**
      * Whether a browser's request comes from a page of the server itself.
      *

@@ -86,6 +86,7 @@ class SettingSourcesTest {
                     new Row("agent", "h:3", new HostPort("h", 3)),
                     new Row("join", List.of("a:1", "b:2")),
                     new Row("hosts", List.of("init", "b.example")),
+                    new Row("origins", List.of("http://a:1", "https://b.example")),
                     new Row("published", List.of("n1=h:1", "n2=h:2")),
                     new Row("kvwal", "old/kv.wal"),
                     new Row("heap", "512m"),

@@ -45,6 +45,12 @@ class KeyProxyHandlerTest {
     /** More than the buffers of the sockets between a node and a client hold. */
     private static final byte[] LARGE = new byte[32 << 20];
 
+    private static final String PAGE = "http://shop.example";
+    private static final String FROM_PAGE = "Origin: " + PAGE + "\r\n";
+    private static final String PREFLIGHT =
+            "Access-Control-Request-Method: PUT\r\n"
+                    + "Access-Control-Request-Headers: authorization\r\n";
+
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<HttpExchange> received = new CopyOnWriteArrayList<>();
     private final CountDownLatch end = new CountDownLatch(1);
@@ -291,6 +297,37 @@ class KeyProxyHandlerTest {
     }
 
     @Test
+    void aPageOfAListedOriginCanReadTheAnswerAfterANodeHasFailed() throws Exception {
+        start(dead(), echoing());
+        RawHttp.Answer ofNext = send("PUT", "/kv/a", FROM_PAGE, "v");
+        assertThat(lastHeader("Origin")).isNull();
+        ask(node(HttpExchange::close));
+        RawHttp.Answer unknown = send("PUT", "/kv/a", FROM_PAGE, "v");
+
+        assertThat(List.of(ofNext.status(), unknown.status())).containsExactly(200, 502);
+        for (RawHttp.Answer answer : List.of(ofNext, unknown)) {
+            assertThat(answer.head()).containsOnlyOnce(PAGE).contains("Expose-Headers: *");
+        }
+    }
+
+    @Test
+    void aLockedDashboardAsksAPageOfAListedOriginForTheSecret() throws Exception {
+        guarded = ServerKind.LOCKED_DASHBOARD;
+        start(echoing());
+
+        assertThat(send("OPTIONS", "/kv/a", FROM_PAGE + PREFLIGHT, "").status()).isEqualTo(200);
+        assertThat(
+                        send("OPTIONS", "/kv/a", "Origin: http://other.example\r\n" + PREFLIGHT, "")
+                                .text())
+                .contains("--origins");
+        assertThat(send("PUT", "/kv/a", FROM_PAGE, "v").status()).isEqualTo(401);
+        assertThat(
+                        send("PUT", "/kv/a", FROM_PAGE + "Authorization: Bearer secret\r\n", "v")
+                                .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void neitherTheContextPathNorAForwardedPrefixChangesTheKey() throws Exception {
         contextPath = "/lab";
         start(echoing());
@@ -313,7 +350,7 @@ class KeyProxyHandlerTest {
         Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
         ServletContextHandler servlets = new ServletContextHandler(contextPath);
         server.setHandler(servlets);
-        new DashboardRequestGate(servlets, proxy).install(server);
+        new DashboardRequestGate(servlets, proxy, List.of(PAGE)).install(server);
         server.start();
         opened.add(server::stop);
         port = server.getURI().getPort();

@@ -243,6 +243,39 @@ class SettingsTest {
         return refused.sentence();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP://LocalHost:8000/, http://localhost:8000",
+        "http://a:80, http://a",
+        "https://a:443, https://a",
+        "https://a:80, https://a:80",
+        "http://[::1]:8080, http://[::1]:8080",
+        "chrome-extension://abc, chrome-extension://abc"
+    })
+    void anOriginGetsTheFormThatBrowsersSend(String text, String origin) {
+        assertThat(given("origins", text).origins()).containsExactly(origin);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "*",
+                "null",
+                "localhost:8000",
+                "http://*.example",
+                "http://a/shop",
+                "http://a:65536",
+                "http://u@a",
+                "file://"
+            })
+    void aMalformedOriginEndsTheStart(String text) {
+        assertThatThrownBy(() -> given("origins", "http://a," + text))
+                .satisfies(e ->
+                        assertThat(sentenceOf(e))
+                                .startsWith(
+                                        "origins is \"" + text + "\"; it must be origins such as"));
+    }
+
     @Test
     void theSecretIsNotInTheTextOfTheSettings() {
         assertThat(given("secret", "hush", "api-token", "psst").toString())

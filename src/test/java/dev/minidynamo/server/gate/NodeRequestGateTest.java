@@ -30,6 +30,11 @@ class NodeRequestGateTest {
     private static final String SECRET = "Authorization: Bearer s3cret\r\n";
     private static final String NEXT_SECRET = "Authorization: Bearer n3xt\r\n";
     private static final String TOKEN = "Authorization: Bearer t0ken\r\n";
+    private static final String PAGE = "http://shop.example";
+    private static final String FROM_PAGE = "Origin: " + PAGE + "\r\n";
+    private static final String PREFLIGHT =
+            "Access-Control-Request-Method: PUT\r\n"
+                    + "Access-Control-Request-Headers: authorization\r\n";
 
     private static TestNode guarded;
     private static TestNode halfOpen;
@@ -48,7 +53,8 @@ class NodeRequestGateTest {
                         ApiOptions.Limits.forValueSize(100),
                         ApiOptions.Timeouts.DEFAULT,
                         QuorumMode.SLOPPY,
-                        new ApiOptions.Access(secrets, apiToken, Set.of("proxied.example"))));
+                        new ApiOptions.Access(
+                                secrets, apiToken, Set.of("proxied.example"), List.of(PAGE))));
     }
 
     @AfterAll
@@ -380,6 +386,62 @@ class NodeRequestGateTest {
             }
         }
         await().until(() -> send(open, "POST", path, "", " ".repeat(bytes)).status() == 400);
+    }
+
+    @Test
+    void aPageOfAListedOriginNeedsTheTokenExceptForItsPreflight() throws IOException {
+        RawHttp.Answer preflight = send(guarded, "OPTIONS", "/kv/a", FROM_PAGE + PREFLIGHT, "");
+        assertThat(preflight.status()).isEqualTo(200);
+        assertThat(preflight.header("Access-Control-Allow-Headers"))
+                .containsIgnoringCase("Authorization");
+        assertThat(preflight.head()).doesNotContain("Allow-Credentials");
+
+        RawHttp.Answer refused = send(guarded, "PUT", "/kv/a", FROM_PAGE, "v");
+        assertThat(refused.status()).isEqualTo(401);
+        assertThat(refused.header("Access-Control-Allow-Origin")).isEqualTo(PAGE);
+        assertThat(send(guarded, "PUT", "/kv/a", FROM_PAGE + TOKEN, "v").status()).isEqualTo(204);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUT,/kv/page,1,204",
+        "PUT,/kv/page,101,413",
+        "GET,/kv,0,200",
+        "OPTIONS,/kv,0,200",
+        "GET,/kv/none,0,404",
+        "GET,/kv/a?r=9,0,400",
+        "POST,/kv/a,0,405"
+    })
+    void aPageOfAListedOriginCanReadEveryAnswer(String method, String target, int bytes, int status)
+            throws IOException {
+        RawHttp.Answer answer = send(halfOpen, method, target, FROM_PAGE, "v".repeat(bytes));
+
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.head()).containsOnlyOnce(PAGE);
+        assertThat(answer.header("Access-Control-Expose-Headers")).isEqualTo("*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/health", "/notes", "/copies/hints"})
+    void aListedOriginOpensNoOtherRoute(String path) throws IOException {
+        RawHttp.Answer answer = send(halfOpen, "GET", path, FROM_PAGE, "");
+
+        assertThat(answer.status()).isEqualTo(403);
+        assertThat(answer.head()).doesNotContain("Access-Control");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://shop-example", PAGE + ":81", PAGE + ".example", "null"})
+    void theRefusalOfAnotherOriginNamesTheSetting(String origin) throws IOException {
+        String from = "Origin: " + origin + "\r\n";
+        for (RawHttp.Answer answer :
+                List.of(
+                        send(halfOpen, "PUT", "/kv/a", from, "v"),
+                        send(guarded, "OPTIONS", "/kv/a", from + PREFLIGHT, ""))) {
+            assertThat(answer.status()).isEqualTo(403);
+            assertThat(answer.text()).contains("--origins");
+            assertThat(answer.head()).doesNotContain("Access-Control");
+        }
     }
 
     /** Two threads are involved, so a mistake would show only sometimes. */

@@ -37,8 +37,13 @@ class ComposeFileTest {
     }
 
     @Test
-    void everyServiceGetsTheSecretsAndTheToken() throws IOException {
-        for (String name : List.of("DYNAMO_SECRET", "DYNAMO_OTHER_SECRET", "DYNAMO_API_TOKEN")) {
+    void everyServiceGetsTheSecretsTheTokenAndTheOrigins() throws IOException {
+        for (String name :
+                List.of(
+                        "DYNAMO_SECRET",
+                        "DYNAMO_OTHER_SECRET",
+                        "DYNAMO_API_TOKEN",
+                        "DYNAMO_ORIGINS")) {
             assertThat(services().findValuesAsString(name))
                     .hasSize(5)
                     .allMatch(value -> value.startsWith("${" + name + ":-"));

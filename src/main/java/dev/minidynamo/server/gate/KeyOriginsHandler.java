@@ -1,0 +1,102 @@
+package dev.minidynamo.server.gate;
+
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpStream;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.handler.CrossOriginHandler;
+import org.eclipse.jetty.util.Callback;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Lets web pages of the origins in the setting {@code origins} use {@code /kv} (CORS). It stands
+ * before the gate, because a browser sends its preflight request without the token. All other
+ * requests reach the gate unchanged.
+ */
+public final class KeyOriginsHandler extends CrossOriginHandler {
+
+    private static final String ALLOWED_ATTRIBUTE = KeyOriginsHandler.class.getName();
+
+    /** Saves most preflight requests. The origin of each later request is still checked. */
+    private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
+
+    private final List<String> origins;
+    private final Predicate<String> isKeyPath;
+
+    private KeyOriginsHandler(List<String> origins, Predicate<String> isKeyPath) {
+        this.origins = origins;
+        this.isKeyPath = isKeyPath;
+        setAllowedOriginPatterns(origins.stream().map(Pattern::quote).collect(Collectors.toSet()));
+        setAllowedMethods(Set.of("GET", "HEAD", "PUT", "DELETE", "POST", "OPTIONS"));
+        setAllowedHeaders(Set.of("*", "Authorization")); // the wildcard excludes Authorization
+        setExposedHeaders(Set.of("*"));
+        // A page must not use the password that the browser has saved for the dashboard.
+        setAllowCredentials(false);
+        setPreflightMaxAge(PREFLIGHT_MAX_AGE);
+    }
+
+    /** Puts a handler before all others of a server, unless there are no origins. */
+    static void install(Server server, List<String> origins, Predicate<String> isKeyPath) {
+        if (!origins.isEmpty()) {
+            server.insertHandler(new HeaderKeeper());
+            server.insertHandler(new KeyOriginsHandler(origins, isKeyPath));
+        }
+    }
+
+    /** Whether a request is for keys, and comes from a page of an allowed origin. */
+    public static boolean hasAllowed(Request request) {
+        return request.getAttribute(ALLOWED_ATTRIBUTE) != null;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        String origin = request.getHeaders().get(HttpHeader.ORIGIN);
+        if (origin == null
+                || !origins.contains(origin)
+                || !isKeyPath.test(request.getHttpURI().getPath())) {
+            return getHandler().handle(request, response, callback);
+        }
+        request.setAttribute(ALLOWED_ATTRIBUTE, true);
+        return super.handle(request, response, callback);
+    }
+
+    /**
+     * Restores the CORS headers of a response that is reset, as after a failure. Without them, the
+     * browser would hide the answer from the page.
+     */
+    private static final class HeaderKeeper extends Handler.Wrapper {
+
+        @Override
+        public boolean handle(Request request, Response response, Callback callback)
+                throws Exception {
+            if (hasAllowed(request)) {
+                List<HttpField> kept =
+                        response.getHeaders().stream().filter(HeaderKeeper::isForCors).toList();
+                request.addHttpStreamWrapper(stream ->
+                        new HttpStream.Wrapper(stream) {
+                            @Override
+                            public void prepareResponse(HttpFields.Mutable headers) {
+                                kept.forEach(headers::ensureField);
+                                super.prepareResponse(headers);
+                            }
+                        });
+            }
+            return super.handle(request, response, callback);
+        }
+
+        private static boolean isForCors(HttpField field) {
+            return field.getHeader() == HttpHeader.VARY
+                    || field.getLowerCaseName().startsWith("access-control-");
+        }
+    }
+}
