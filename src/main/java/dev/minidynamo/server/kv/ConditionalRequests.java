@@ -93,7 +93,10 @@ final class ConditionalRequests {
         for (HttpHeader name : WRITE_CONDITIONS) {
             if (headers.contains(name)) {
                 throw ProblemException.badRequest(
-                        "conditional writes are not supported (" + name + "); the last write wins");
+                        "conditional writes are not supported ("
+                                + name
+                                + "); the last write wins; to lose no update, see \"Build an"
+                                + " application\" in the manual (docs/applications.md)");
             }
         }
         if (headers.contains(HttpHeader.CONTENT_RANGE)) {
