@@ -13,6 +13,7 @@ import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.CellMerge;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -21,6 +22,7 @@ import java.lang.management.ManagementFactory;
  * How many bytes the steps of a request allocate, by the count of the virtual machine that JMH's
  * profiler reads too; it does not depend on the speed of the machine.
  */
+@Tag("slow")
 class AllocationTest {
 
     private static final int ROUNDS = 2_000;

@@ -54,7 +54,6 @@ class SeedRunnerTest {
         return report;
     }
 
-    @Tag("thorough")
     @Test
     void aFailurePrintsOneCommandAndASmallPlan() {
         Matcher report =
@@ -78,7 +77,6 @@ class SeedRunnerTest {
         assertThat(once.lines()).isNotEmpty();
     }
 
-    @Tag("thorough")
     @Test
     void theLinkOfAFailureOpensAtTheWrongAnswer() {
         SimNodeFactory mutant =

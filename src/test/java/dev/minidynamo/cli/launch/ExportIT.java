@@ -7,6 +7,7 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
@@ -180,8 +181,9 @@ class ExportIT extends CommandLineFixture {
 
     /** Starts the command in a process with the heap of the image. */
     private Process command(String... arguments) throws IOException {
-        List<String> line =
-                new ArrayList<>(List.of(RealProcess.java(), "-Xmx96m", "-XX:TieredStopAtLevel=1"));
+        List<String> line = new ArrayList<>(List.of(RealProcess.java()));
+        line.addAll(ClusterPlan.JVM_FLAGS);
+        line.add("-Xmx96m");
         line.addAll(RealProcess.unpacked());
         line.addAll(List.of(arguments));
         Process process =

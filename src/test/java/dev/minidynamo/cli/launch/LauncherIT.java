@@ -74,6 +74,7 @@ class LauncherIT {
         launcher =
                 new ProcessBuilder(
                                 java,
+                                "-XX:TieredStopAtLevel=1",
                                 "-Dends-when-up=true",
                                 "-jar",
                                 jar.toString(),

@@ -7,6 +7,7 @@ import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.NodesFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.env.MockEnvironment;
@@ -19,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The program understands what the manual tells people to type and to write. */
+@Tag("slow")
 class ManualTest {
 
     private static final Pattern COMMAND =

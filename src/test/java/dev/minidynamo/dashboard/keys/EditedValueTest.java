@@ -11,6 +11,7 @@ import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.store.model.Cell;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +71,7 @@ class EditedValueTest {
     }
 
     @Test
+    @Tag("slow")
     void savingWithoutAnEditChangesNothing() {
         List<String> pieces =
                 List.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.ValueTextDecoder;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.Charset;
@@ -43,6 +44,7 @@ class TextMappingTest {
     private static final String OLD = "Q";
 
     @Test
+    @Tag("slow")
     void anEditOfOneCharacterChangesOnlyItsBytes() {
         long seed = Long.getLong("dynamo.seed", 1);
         Random random = new Random(seed);

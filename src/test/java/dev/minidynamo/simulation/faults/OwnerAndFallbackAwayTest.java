@@ -11,6 +11,7 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ import java.util.List;
  * catches up, it refuses reads. If the fallback took that for "nobody holds it", it would drop its
  * hint. Then the owner would find that nobody else holds the value, and delete it.
  */
+@Tag("slow")
 class OwnerAndFallbackAwayTest {
 
     private final SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);

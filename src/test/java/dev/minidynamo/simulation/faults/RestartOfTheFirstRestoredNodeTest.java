@@ -12,6 +12,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
  * P1. All disks are lost, and the nodes come up empty. "Restore one node" is applied to each in
  * turn.
  */
+@Tag("slow")
 class RestartOfTheFirstRestoredNodeTest {
 
     @ParameterizedTest(name = "n1 restarts once after its restore: {0}")

@@ -13,6 +13,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 /** P13. No copy of the cluster has ever run. One thing happens to the folder of n2. */
+@Tag("slow")
 class TwoNodesRefuseEachOtherTest {
 
     enum Event {

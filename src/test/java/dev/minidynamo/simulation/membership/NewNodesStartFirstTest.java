@@ -13,6 +13,7 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
  * They must join with these writes.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class NewNodesStartFirstTest {
 
     @ParameterizedTest(name = "{0} nodes; the old ones need {1} ms")

@@ -15,6 +15,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,6 +26,7 @@ import java.util.List;
 
 @DisplayName("P5: nodes.json changes from r=2, w=2 to r=1, w=3")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OtherQuorumsTest {
 
     private static final Key KEY = SimClusterSpec.key(0);

@@ -13,12 +13,14 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.stream.IntStream;
 
 /** nodes.json goes from five nodes to three and back, and the folders of n4 and n5 are kept. */
+@Tag("slow")
 class RefusedReturnIsSilentTest {
 
     @ParameterizedTest(name = "a tombstone is removed meanwhile: {0}")

@@ -44,7 +44,7 @@ class HintDeliveryTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("slow")
     @DisplayName("P12: delivery is fast, bounded, and slower when the target is slow")
     void deliveryAdaptsToTheTarget() {
         HintFixture fixture = HintFixture.started();
@@ -156,7 +156,7 @@ class HintDeliveryTest {
     }
 
     @Test
-    @Tag("thorough")
+    @Tag("slow")
     @DisplayName("P12: however many hints expire, the event loop deals with a window at a time")
     void manyHintsExpireInBoundedParts() {
         HintFixture fixture = new HintFixture(1);
@@ -175,6 +175,7 @@ class HintDeliveryTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsSentOnceDeliveryIsHeldBack() {
         for (int step = 0; step < 40; step++) {
             HintFixture fixture = HintFixture.started();

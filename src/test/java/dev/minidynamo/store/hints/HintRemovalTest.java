@@ -13,6 +13,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -120,6 +121,7 @@ class HintRemovalTest {
 
     @Test
     @DisplayName("P7: with interval(T) too, a delivered hint counts as held until that is synced")
+    @Tag("slow")
     void aDeliveryIsSyncedBeforeAHintCountsAsGone() {
         int gone = 0;
         for (int step = 0; step < 200; step++) {

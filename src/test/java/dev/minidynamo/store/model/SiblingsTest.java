@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.minidynamo.store.protocol.SiblingsCodec;
 import dev.minidynamo.store.version.CellMerge;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -167,6 +168,7 @@ class SiblingsTest {
     }
 
     @Test
+    @Tag("slow")
     void joinIsCommutativeAssociativeAndIdempotentAndNeverForgets() {
         for (int run = 0; run < 40; run++) {
             Arrays.fill(replicas, null);

@@ -6,6 +6,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class RingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7, 8, 10, 12, 16, 20, 24, 28, 32})
+    @Tag("slow")
     void ownershipIsEvenWithManyVnodes(int nodes) {
         for (int n : new int[] {1, 3}) {
             Ring ring = new Ring(cluster(nodes, 256, n));

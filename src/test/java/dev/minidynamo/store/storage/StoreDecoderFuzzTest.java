@@ -11,6 +11,7 @@ import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -115,6 +116,7 @@ class StoreDecoderFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void mutatedBytesAreDecodedOrRefused() throws IOException {
         SimRandom random = new SimRandom(12);
         Cell live = new Cell.Live(StoreFixture.version(9), new byte[30], "text/plain", 77);
@@ -130,6 +132,7 @@ class StoreDecoderFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void aMutatedSnapshotIsRefused() throws IOException {
         StoreFixture fixture = new StoreFixture(1).open();
         fixture.fill(20, 1);

@@ -3,6 +3,7 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.TestRequests;
@@ -14,6 +15,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The buttons of the dashboard work while nobody reads what the program prints. */
@@ -27,17 +29,11 @@ class FrozenTerminalIT {
     void aNodeIsKilledAndRestartedWhileTheOutputStandsStill() throws IOException {
         RealFolder folder = RealFolder.create();
         int port = RealFolder.freePorts(1).getFirst();
-        Process program =
-                new ProcessBuilder(
-                                RealProcess.java(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-jar",
-                                RealProcess.jar().toString(),
-                                "--nodes=1",
-                                "--port=" + port,
-                                "--data-dir=" + folder.path())
-                        .redirectErrorStream(true)
-                        .start();
+        List<String> command = new ArrayList<>(List.of(RealProcess.java()));
+        command.addAll(ClusterPlan.JVM_FLAGS);
+        command.addAll(RealProcess.unpacked());
+        command.addAll(List.of("--nodes=1", "--port=" + port, "--data-dir=" + folder.path()));
+        Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (TestRequests requests = new TestRequests(null)) {
             readUntilItIsUp(program.inputReader());
             Path output = Path.of("/proc", String.valueOf(program.pid()), "fd/1");

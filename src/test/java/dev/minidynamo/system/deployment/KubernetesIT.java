@@ -3,6 +3,7 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.TestRequests;
@@ -169,8 +170,10 @@ class KubernetesIT {
     private int execute(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add("--url=127.0.0.1:" + ports.getFirst());
+        List<String> jvm = new ArrayList<>(ClusterPlan.JVM_FLAGS);
+        jvm.add("-Djdk.net.hosts.file=" + folder.path().resolve("hosts"));
         return RealProcess.startFast(
-                        List.of("-Djdk.net.hosts.file=" + folder.path().resolve("hosts")),
+                        jvm,
                         command,
                         nodes.getFirst().variables(),
                         folder.path().resolve("exec.log"))

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +52,6 @@ import java.util.stream.Stream;
 
 /** Nodes of each released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
-@Tag("thorough")
 class UpgradeIT {
 
     private static final int CLIENTS = 4;
@@ -67,6 +68,7 @@ class UpgradeIT {
     private volatile boolean over;
 
     @Test
+    @Tag("thorough")
     void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
         ClusterPlan plan = RealCluster.of(3).withoutSiblings().jar(ReleasedJar.FIRST.get());
         try (RealCluster cluster = plan.flags("--mode=strict").start()) {
@@ -95,6 +97,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("thorough")
     void cartsHintsAndAChangedRingOutliveAnUpgrade() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.SECOND.get()).start()) {
             cluster.join("n4");
@@ -119,42 +122,24 @@ class UpgradeIT {
     }
 
     @Test
-    void nodesOfTheThirdReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.THIRD.get());
+    void nodesOfTheLastReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.LAST.get());
+    }
+
+    static Stream<ReleasedJar> earlierReleases() {
+        return EnumSet.range(ReleasedJar.THIRD, ReleasedJar.LAST).stream()
+                .filter(release -> release != ReleasedJar.LAST);
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierReleases")
+    @Tag("thorough")
+    void nodesOfAnEarlierReleaseWorkInOneClusterWithNewOnes(ReleasedJar release) throws Exception {
+        workTogether(release.get());
     }
 
     @Test
-    void nodesOfTheFourthReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.FOURTH.get());
-    }
-
-    @Test
-    void nodesOfTheFifthReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.FIFTH.get());
-    }
-
-    @Test
-    void nodesOfTheSixthReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.SIXTH.get());
-    }
-
-    @Test
-    void nodesOfTheSeventhReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.SEVENTH.get());
-    }
-
-    @Test
-    void nodesOfTheEighthReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.EIGHTH.get());
-    }
-
-    @Test
-    @Tag("ci")
-    void nodesOfTheNinthReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.NINTH.get());
-    }
-
-    @Test
+    @Tag("thorough")
     void thePageKeysListsTheKeysOfOlderNodesAndHasFoldersOnceEnoughAreUpgraded() throws Exception {
         String address = "127.0.0.1:" + RealFolder.freePorts(1).getFirst();
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.EIGHTH.get()).start()) {
@@ -199,6 +184,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("thorough")
     void longContextsOfTheFifthReleaseAndShortNewOnesWorkOnBothVersions() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
             for (String node : cluster.ids()) {
@@ -220,6 +206,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("thorough")
     void contextsAreCompactAndTheHorizonIsSetOnlyWhenAllMembersAreUpgraded() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
             String longName = "dynamo-with-a-long-name-0";
@@ -260,6 +247,7 @@ class UpgradeIT {
 
     /** n1 is new. The two others read its horizon in messages, and then n2 in its own folder. */
     @Test
+    @Tag("thorough")
     void nodesOfTheEighthReleaseAcceptTheHorizonOfABackupAndValuesSetAside() throws Exception {
         Path released = ReleasedJar.EIGHTH.get();
         try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
@@ -320,6 +308,7 @@ class UpgradeIT {
     /** The folders of a release give the lines that its cluster gives; n1 has hints for n3. */
     @ParameterizedTest
     @EnumSource(ReleasedJar.class)
+    @Tag("thorough")
     void theFoldersOfEachReleaseAreExported(ReleasedJar release) throws Exception {
         ClusterPlan plan = RealCluster.of(3).jar(release.get());
         try (RealCluster cluster =
@@ -469,7 +458,10 @@ class UpgradeIT {
     private static String command(RealCluster cluster, Path jar, String... arguments)
             throws IOException {
         Path log = Files.createTempFile(cluster.folder(), "command", ".txt");
-        List<String> program = List.of("-jar", jar.toString());
+        List<String> program =
+                jar.equals(RealProcess.jar())
+                        ? RealProcess.unpacked()
+                        : List.of("-jar", jar.toString());
         RealProcess process =
                 RealProcess.start(
                         ClusterPlan.JVM_FLAGS, program, List.of(arguments), Map.of(), log);

@@ -118,11 +118,7 @@ class CourseIT {
         Path file = Files.writeString(folder.resolve("Compact.java"), source);
         String command = "dev.minidynamo.teaching.course.CourseCommand";
 
-        Result result =
-                run(
-                        List.of("-XX:TieredStopAtLevel=1", "-cp", "target/classes", command),
-                        file.toString(),
-                        "--step=1");
+        Result result = run(List.of("-cp", "target/classes", command), file.toString(), "--step=1");
 
         assertThat(result.output).contains("Grading the class Compact$Node.", "ok    Step 1");
         assertThat(result.status).isZero();
@@ -221,7 +217,8 @@ class CourseIT {
     private Result run(List<String> program, String... arguments) throws IOException {
         Path log = folder.resolve("grade.log");
         RealProcess process =
-                RealProcess.start(List.of(), program, List.of(arguments), Map.of(), log);
+                RealProcess.start(
+                        ClusterPlan.QUICK_START, program, List.of(arguments), Map.of(), log);
         await().atMost(Duration.ofMinutes(2)).until(() -> !process.alive());
         return new Result(process.exitStatus(), Files.readString(log));
     }

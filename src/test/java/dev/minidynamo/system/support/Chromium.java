@@ -1,6 +1,5 @@
 package dev.minidynamo.system.support;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
@@ -14,7 +13,13 @@ import com.microsoft.playwright.options.ColorScheme;
 
 import dev.minidynamo.ExternalProgram;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +41,31 @@ public final class Chromium implements AutoCloseable {
     private static final List<String> RULES_ABOUT_COLOURS =
             List.of("color-contrast", "link-in-text-block");
 
-    private Playwright playwright;
-    private Browser browser;
+    /**
+     * Runs all rules of axe, or the given ones. Describing the elements that pass would take longer
+     * than checking them.
+     */
+    private static final String RUN_AXE =
+            """
+            async runOnly => {
+                const { violations } = await axe.run({ resultTypes: ['violations'], ...(runOnly && { runOnly }) });
+                return violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html} ${node.failureSummary}`));
+            }
+            """;
+
+    /** Otherwise, axe could see colours that are between the two themes. */
+    private static final String END_TRANSITIONS =
+            """
+            () => {
+                const running = () => document.getAnimations().filter(each => each instanceof CSSTransition);
+                while (running().length > 0) running().forEach(each => each.cancel());
+            }
+            """;
+
+    /** Serves all tests of this JVM. Playwright ends it when the JVM has ended. */
+    private static Browser browser;
+
+    private final List<BrowserContext> contexts = new ArrayList<>();
     private final List<String> foreignRequests = new CopyOnWriteArrayList<>();
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
     private final List<String> brokenStreams = new CopyOnWriteArrayList<>();
@@ -49,13 +77,14 @@ public final class Chromium implements AutoCloseable {
     /**
      * Starts the browser for the first page. Without one, only tests that open a page are skipped.
      */
-    private Browser browser() {
-        if (browser == null) {
+    private static synchronized Browser browser() {
+        if (browser == null || !browser.isConnected()) {
             BrowserType.LaunchOptions options =
                     new BrowserType.LaunchOptions()
                             .setExecutablePath(ExternalProgram.BROWSER.require())
                             .setChromiumSandbox(false);
-            playwright = Playwright.create(new Playwright.CreateOptions().setEnv(NO_DOWNLOAD));
+            Playwright playwright =
+                    Playwright.create(new Playwright.CreateOptions().setEnv(NO_DOWNLOAD));
             browser = playwright.chromium().launch(options);
         }
         return browser;
@@ -73,6 +102,7 @@ public final class Chromium implements AutoCloseable {
      */
     public Page open(String url, Browser.NewContextOptions options, Consumer<Page> prepare) {
         BrowserContext context = browser().newContext(options);
+        contexts.add(context);
         context.setDefaultTimeout(TIMEOUT_MILLIS);
         Page page = context.newPage();
         String host = URI.create(url).getHost();
@@ -130,35 +160,38 @@ public final class Chromium implements AutoCloseable {
 
     /** What axe finds on a page as it stands, in its light and its dark theme. */
     public static List<String> violations(Page page) {
-        List<String> found = new ArrayList<>(violations(page, ColorScheme.LIGHT, axe(page)));
-        found.addAll(violations(page, ColorScheme.DARK, axe(page).withRules(RULES_ABOUT_COLOURS)));
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            page.evaluate(axeSource() + "\n;null");
+        }
+        List<String> found = new ArrayList<>(violations(page, ColorScheme.LIGHT, null));
+        found.addAll(violations(page, ColorScheme.DARK, RULES_ABOUT_COLOURS));
         return found;
     }
 
-    private static AxeBuilder axe(Page page) {
-        return new AxeBuilder(page)
-                .setLegacyMode(true); // or else it opens a page of its own; we have no frames
-    }
-
-    private static List<String> violations(Page page, ColorScheme theme, AxeBuilder axe) {
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
-        return axe.analyze().getViolations().stream()
-                .map(rule -> theme + " " + rule.getId() + ": " + rule.getNodes())
-                .toList();
-    }
-
-    /** Closes every page. */
-    public void closePages() {
-        if (browser != null) {
-            List.copyOf(browser.contexts()).forEach(BrowserContext::close);
+    private static String axeSource() {
+        try {
+            return new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    private static List<String> violations(
+            Page page, ColorScheme theme, @Nullable List<String> rules) {
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
+        page.evaluate(END_TRANSITIONS);
+        List<?> found = (List<?>) page.evaluate(RUN_AXE, rules);
+        return found.stream().map(violation -> theme + " " + violation).toList();
+    }
+
+    /** Closes every page that this object has opened. */
+    public void closePages() {
+        contexts.forEach(BrowserContext::close);
+        contexts.clear();
     }
 
     @Override
     public void close() {
-        if (browser != null) {
-            browser.close();
-            playwright.close();
-        }
+        closePages();
     }
 }

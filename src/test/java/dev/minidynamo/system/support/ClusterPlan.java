@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** What a {@link RealCluster} shall be, before it is started. */
 public final class ClusterPlan {
@@ -15,18 +16,26 @@ public final class ClusterPlan {
     private static final int DASHBOARD_PORT = 8080;
     private static final int NODES_PORT = 9000;
 
-    /**
-     * As an agent starts its nodes, but with the quick compiler alone, because they live for
-     * seconds.
-     */
-    public static final List<String> JVM_FLAGS =
+    /** Java options that save processor time in a process that lives for seconds. */
+    public static final List<String> QUICK_START =
             List.of(
-                    "-Xmx256m",
-                    "-Xms32m",
+                    "-XX:TieredStopAtLevel=1",
                     "-XX:+UseSerialGC",
-                    "-XX:+UseCompactObjectHeaders",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "-XX:TieredStopAtLevel=1");
+                    "-XX:MetaspaceSize=96m",
+                    "-XX:-UsePerfData",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote");
+
+    /** These, and the options with which an agent starts its nodes. */
+    public static final List<String> JVM_FLAGS =
+            Stream.concat(
+                            QUICK_START.stream(),
+                            Stream.of(
+                                    "-Xmx256m",
+                                    "-Xms32m",
+                                    "-XX:+UseCompactObjectHeaders",
+                                    "--enable-native-access=ALL-UNNAMED"))
+                    .toList();
 
     final int nodes;
     final List<String> jvmFlags = new ArrayList<>(JVM_FLAGS);

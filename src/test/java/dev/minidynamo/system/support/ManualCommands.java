@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.ExternalProgram;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,14 +35,10 @@ public final class ManualCommands {
             ExternalProgram.CURL.require();
         }
         ProcessBuilder builder =
-                new ProcessBuilder("/bin/sh", "-ec", script)
-                        .directory(where.toFile())
-                        .redirectErrorStream(true);
+                new ProcessBuilder("/bin/sh", "-ec", script).directory(where.toFile());
         Path bin = Path.of(System.getProperty("java.home"), "bin");
         builder.environment().put("PATH", bin + ":" + System.getenv("PATH"));
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as(output).isZero();
+        builder.environment().put("JAVA_TOOL_OPTIONS", String.join(" ", ClusterPlan.QUICK_START));
+        RealProcess.run(builder, Duration.ofMinutes(3));
     }
 }

@@ -38,7 +38,10 @@ import java.util.function.BooleanSupplier;
 public final class RealCluster implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final long LOOK_AGAIN_MILLIS = 50;
+    private static final long MIN_PAUSE_MILLIS = 50;
+
+    /** A long wait asks less often, because each question takes processor time from the nodes. */
+    private static final long MAX_PAUSE_MILLIS = 250;
 
     private final ClusterPlan plan;
     private final RealFolder folder;
@@ -243,11 +246,13 @@ public final class RealCluster implements AutoCloseable {
 
     public void await(String what, Duration timeout, BooleanSupplier condition) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
+        for (long pause = MIN_PAUSE_MILLIS;
+                !condition.getAsBoolean();
+                pause = Math.min(pause + pause / 10, MAX_PAUSE_MILLIS)) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("Not within " + timeout.toSeconds() + " s: " + what);
             }
-            LockSupport.parkNanos(LOOK_AGAIN_MILLIS * 1_000_000);
+            LockSupport.parkNanos(pause * 1_000_000);
         }
     }
 

@@ -28,7 +28,12 @@ public enum ReleasedJar {
     EIGHTH("ecb96cbb", "target", "-Dexec.skip=true"),
 
     /** With batches and values that are set aside, and without deadlines. */
-    NINTH("b40ac37f", "target", "-Dexec.skip=true");
+    NINTH("b40ac37f", "target", "-Dexec.skip=true"),
+    /** With deadlines. */
+    TENTH("a8731376", "target", "-Dexec.skip=true");
+
+    /** The release from which every build upgrades. */
+    public static final ReleasedJar LAST = TENTH;
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

@@ -9,6 +9,7 @@ import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -39,6 +40,7 @@ class PuzzleCatalogTest {
                 + " is older",
         "old, put:n2:lunch:fish get:n1:lunch, n1 answered “soup”"
     })
+    @Tag("slow")
     void aPuzzleIsSolvedByTheRightActsAndNotBefore(String puzzle, String acts, String found) {
         String done = "";
         for (String act : acts.split(" ")) {

@@ -73,7 +73,7 @@ public class ClientObservationsTest {
 
     /** The tests hold the nodes to it, so a page that says otherwise is wrong. */
     @Test
-    @Tag("thorough")
+    @Tag("slow")
     void noRunBreaksThePromiseOfStrictRequests() {
         assertThat(
                         Stream.iterate(0, seed -> seed + 1)

@@ -13,6 +13,7 @@ import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -119,6 +120,7 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("slow")
     void aSplitThatBeganLongBeforeTheFirstShownRequest() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.put(1, "lunch", "soup").run(1_000);
@@ -143,6 +145,7 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("slow")
     void aKillAndAPauseLongBeforeTheFirstShownRequest() {
         NotedCluster nodes = NotedCluster.of(5);
         nodes.put(1, "lunch", "soup").run(1_000);
@@ -317,6 +320,7 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatJoinsAndOneThatLeaves() {
         NotedCluster nodes = new NotedCluster(5, 1, SimClusterSpec.Comparison.ALWAYS);
         nodes.put(1, "lunch", "soup").run(1_000);

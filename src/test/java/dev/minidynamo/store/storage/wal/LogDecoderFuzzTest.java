@@ -8,6 +8,7 @@ import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -103,6 +104,7 @@ class LogDecoderFuzzTest {
     }
 
     @Test
+    @Tag("slow")
     void mutatedBytesAreNeverAccepted() throws IOException {
         SimRandom random = new SimRandom(11);
         byte[] segment = records(12);
