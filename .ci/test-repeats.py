@@ -16,6 +16,8 @@ from pathlib import Path
 # HAProxy can repeat only a small body, and nginx keeps a large one in a file.
 BODIES = {"PUT": b"small", "DELETE": b"", "POST": b"large" * 20_000}
 
+ODD_PATH = "/kv/a%2Fb//c/../%25%FF?w=1"
+
 arrived: list[str] = []
 
 
@@ -67,6 +69,8 @@ def check(command: list[str], port: int) -> None:
             for path, status in [("/kv/good", 200), ("/kv/busy", 503), ("/kv/silent", 502)]:
                 seen = send(port, method, path)
                 assert seen == (status, 1), f"{command[0]}, {method} {path}: status and arrivals are {seen}"
+        send(port, "PUT", ODD_PATH)
+        assert arrived == [ODD_PATH], f"{command[0]} changes a key: {arrived}"
         assert send(port, "GET", "/kv/busy")[1] > 1, f"{command[0]} does not repeat a read"
     finally:
         proxy.terminate()
@@ -88,4 +92,10 @@ folders = "".join(f"{of}_temp_path {work}/repeats-{of};" for of in ["client_body
     f"daemon off; pid {work}/repeats.pid; events {{}} http {{ access_log off; {folders}\n{with_ports('nginx.conf')} }}")
 (work / "repeats.cfg").write_text(with_ports("haproxy.cfg"))
 check(["nginx", "-e", "stderr", "-c", str(work / "repeats.conf")], ports["8000"])
+
+# Other requests can turn the rotation so that a write gets the dead node each time. The weight has the same effect.
+unlucky = (work / "repeats.conf").read_text().replace(f":{ports['9002']} max_fails", f":{ports['9002']} weight=1000 max_fails")
+assert "weight" in unlucky
+(work / "unlucky.conf").write_text(unlucky)
+check(["nginx", "-e", "stderr", "-c", str(work / "unlucky.conf")], ports["8000"])
 check(["haproxy", "-db", "-f", str(work / "repeats.cfg")], ports["8002"])
