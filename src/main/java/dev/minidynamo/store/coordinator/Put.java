@@ -143,15 +143,19 @@ sealed class Put permits SiblingPut {
             Version version = versionSource.next();
             if (version == null) {
                 runner.retryAfter(VERSION_RETRY_MILLIS, this::assignVersion);
-            } else if (version.wallMillis() > options.deadlineMillis()) {
-                reject(
-                        "its deadline passed "
-                                + (version.wallMillis() - options.deadlineMillis())
-                                + " ms ago");
+            } else if (options.hasDeadline() && lateMillis(version) > 0) {
+                reject("its deadline passed " + lateMillis(version) + " ms ago");
             } else {
                 sendToReplicas(newCell(version, versionSource.nowMillis()));
             }
         }
+    }
+
+    /**
+     * If this node's clock is behind, its version can be too, so the cluster's time also counts.
+     */
+    private long lateMillis(Version version) {
+        return Math.max(version.wallMillis(), versionSource.nowMillis()) - options.deadlineMillis();
     }
 
     /** Returns the cell to store; the time to live of its value begins at {@code nowMillis}. */

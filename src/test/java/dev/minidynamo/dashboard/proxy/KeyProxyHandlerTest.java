@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -98,6 +99,23 @@ class KeyProxyHandlerTest {
             assertThat(answer.text()).contains("may still take effect");
         }
         assertThat(received).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, /kv/a", "DELETE, /kv/a", "POST, /kv", "OPTIONS, /kv"})
+    void theDeadlineReachesTheNodeAndItsTimeComesBack(String method, String target)
+            throws Exception {
+        start(
+                dead(),
+                node(exchange -> {
+                    exchange.getResponseHeaders().set("Dynamo-Time", "1000");
+                    exchange.sendResponseHeaders(204, -1);
+                }));
+
+        RawHttp.Answer answer = send(method, target, "Dynamo-Deadline: 3500\r\n", "");
+
+        assertThat(lastHeader("Dynamo-Deadline")).containsExactly("3500");
+        assertThat(answer.header("Dynamo-Time")).isEqualTo("1000");
     }
 
     @Test
