@@ -90,6 +90,15 @@ public final class ExportCommand extends AbstractClientCommand {
                 exportFolders(out, progress, toFile);
             }
             out.complete();
+            if (file.matches("(?i).*\\.(zip|bz2|xz|zst|7z|tgz|tar|tar\\.gz)")) {
+                remarks.add(
+                        "despite its name, %s is %s text with lines of JSON, which import reads."
+                                .formatted(
+                                        file,
+                                        ExportOutput.isGzipped(Path.of(file))
+                                                ? "gzipped"
+                                                : "plain"));
+            }
         } catch (UncheckedIOException e) {
             return notWritten(Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
@@ -111,12 +120,6 @@ public final class ExportCommand extends AbstractClientCommand {
         if (file.isEmpty() || file.endsWith("/") || file.endsWith(File.separator)) {
             throw new CommandException(
                     "\"" + file + "\" is not the name of a file. To choose keys, use --prefix.");
-        }
-        if (file.matches("(?i).*\\.(zip|bz2|xz|zst|7z|tgz|tar|tar\\.gz)")) {
-            throw new CommandException(
-                    file
-                            + " would not be what its name says. An export is plain text, or"
-                            + " gzipped if the name ends with .gz.");
         }
         if (partial && folders.isEmpty()) {
             throw new CommandException("--partial needs --data-dir.");

@@ -106,10 +106,13 @@ final class ExportOutput implements AutoCloseable {
                 packed(Channels.newOutputStream(channel), given), new Draft(path, target));
     }
 
+    static boolean isGzipped(Path name) {
+        return name.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
+    }
+
     private static OutputStream packed(OutputStream file, Path name) throws IOException {
-        boolean gzip = name.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
         return new BufferedOutputStream(
-                gzip ? new GZIPOutputStream(file, BUFFER_BYTES) : file, BUFFER_BYTES);
+                isGzipped(name) ? new GZIPOutputStream(file, BUFFER_BYTES) : file, BUFFER_BYTES);
     }
 
     void write(KeyLine line) throws IOException {
