@@ -4,8 +4,11 @@ import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -14,17 +17,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The file of an import, which may be read a second time. What comes from a pipe is copied to a
- * temporary file for this, which has no name, so nothing is left if the process is killed.
+ * The file of an import, which may be read a second time. What comes from a pipe is copied for
+ * this: its beginning to memory, and the rest to a temporary file, which has no name, so nothing is
+ * left if the process is killed.
  */
 final class RereadableInput implements AutoCloseable {
+
+    /** More than is read before it is known whether a second reading is needed. */
+    private static final int MAX_BYTES_IN_MEMORY = 1 << 20;
 
     private final String file;
     private final InputStream original;
     private InputStream again = InputStream.nullInputStream();
 
     /** Null unless a pipe is being copied. */
-    private @Nullable FileChannel copy;
+    private @Nullable ByteArrayOutputStream beginning;
+
+    /** Null while the memory is enough. */
+    private @Nullable FileChannel rest;
 
     /**
      * @param file a dash for the standard input
@@ -33,18 +43,7 @@ final class RereadableInput implements AutoCloseable {
     RereadableInput(String file, boolean twice) throws IOException {
         this.file = file;
         this.original = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
-        if (twice && isPipe()) {
-            try {
-                copy =
-                        FileChannel.open(
-                                Files.createTempFile("mini-dynamo-import-", ""),
-                                StandardOpenOption.READ,
-                                StandardOpenOption.WRITE,
-                                StandardOpenOption.DELETE_ON_CLOSE);
-            } catch (IOException e) {
-                throw notCopied(e);
-            }
-        }
+        this.beginning = twice && isPipe() ? new ByteArrayOutputStream() : null;
     }
 
     boolean isPipe() {
@@ -62,16 +61,31 @@ final class RereadableInput implements AutoCloseable {
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 int count = original.read(into, from, length);
-                keep(ByteBuffer.wrap(into, from, Math.max(0, count)));
+                if (beginning != null && count > 0) {
+                    if (beginning.size() < MAX_BYTES_IN_MEMORY) {
+                        beginning.write(into, from, count);
+                    } else {
+                        keepInFile(ByteBuffer.wrap(into, from, count));
+                    }
+                }
                 return count;
             }
         };
     }
 
-    private void keep(ByteBuffer bytes) {
+    private void keepInFile(ByteBuffer bytes) {
         try {
-            while (copy != null && bytes.hasRemaining()) {
-                copy.write(bytes);
+            if (rest == null) {
+                Path folder = Path.of(System.getProperty("java.io.tmpdir"));
+                rest =
+                        FileChannel.open(
+                                Files.createTempFile(folder, "mini-dynamo-import-", ""),
+                                StandardOpenOption.READ,
+                                StandardOpenOption.WRITE,
+                                StandardOpenOption.DELETE_ON_CLOSE);
+            }
+            while (bytes.hasRemaining()) {
+                rest.write(bytes);
             }
         } catch (IOException e) {
             throw notCopied(e);
@@ -89,18 +103,22 @@ final class RereadableInput implements AutoCloseable {
 
     /** Stops copying. */
     void readOnlyOnce() throws IOException {
-        if (copy != null) {
-            copy.close();
-            copy = null;
+        beginning = null;
+        if (rest != null) {
+            rest.close();
         }
     }
 
     /** Returns the input from its beginning, after {@link #first} has been read to its end. */
     InputStream second() throws IOException {
         again =
-                copy == null
+                beginning == null
                         ? Files.newInputStream(Path.of(file))
-                        : Channels.newInputStream(copy.position(0));
+                        : new SequenceInputStream(
+                                new ByteArrayInputStream(beginning.toByteArray()),
+                                rest == null
+                                        ? InputStream.nullInputStream()
+                                        : Channels.newInputStream(rest.position(0)));
         return again;
     }
 

@@ -83,7 +83,8 @@ public final class ImportFile {
 
     /**
      * Stops at an error, which a damaged archive throws again after the entries before it. Also
-     * stops after the first line of an export, because a pipe may take long to bring more.
+     * stops after the first line of an export, or at the second line of JSON, because a pipe may
+     * take long to bring more.
      */
     private static byte[] readHead(InputStream in, ImportOptions options) {
         byte[] head = new byte[HEAD_BYTES];
@@ -93,7 +94,9 @@ public final class ImportFile {
                     read >= 0 && length < head.length;
                     read = in.read(head, length, head.length - length)) {
                 length += read;
-                if (!options.choosesKeys() && beginsWithLineOfExport(head, length)) {
+                if (options.choosesKeys()
+                        ? JsonRecords.hasSecondObject(head, length)
+                        : beginsWithLineOfExport(head, length)) {
                     break;
                 }
             }

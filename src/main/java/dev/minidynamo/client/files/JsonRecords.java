@@ -62,6 +62,16 @@ final class JsonRecords implements RecordReader {
         this.ledger = ledger;
     }
 
+    /** Whether these bytes have a whole object, and the beginning of another one after it. */
+    static boolean hasSecondObject(byte[] head, int length) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), head, 0, length)) {
+            return parser.nextToken() == JsonToken.START_OBJECT
+                    && parser.skipChildren().nextToken() == JsonToken.START_OBJECT;
+        } catch (JacksonException notYet) {
+            return false;
+        }
+    }
+
     static String below(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
     }
