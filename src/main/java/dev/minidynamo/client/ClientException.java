@@ -2,6 +2,9 @@ package dev.minidynamo.client;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.util.Objects;
+
 /** Thrown if requests to a cluster fail. The message is for the user, and ends with a full stop. */
 public final class ClientException extends RuntimeException {
 
@@ -12,8 +15,10 @@ public final class ClientException extends RuntimeException {
         INVALID,
         /** A server has refused the request, or could not carry it out. */
         FAILED,
-        /** No server has answered. A write may still take effect. */
-        UNREACHABLE
+        /** No server has answered. */
+        UNREACHABLE,
+        /** No server has answered, and a write may have been stored. */
+        INDETERMINATE
     }
 
     private final Kind kind;
@@ -38,6 +43,11 @@ public final class ClientException extends RuntimeException {
     public static ClientException interrupted() {
         Thread.currentThread().interrupt();
         return new ClientException(Kind.FAILED, "the work was interrupted");
+    }
+
+    /** Says why a server has not answered. */
+    public static String reasonOf(IOException noAnswer) {
+        return Objects.requireNonNullElse(noAnswer.getMessage(), "no connection");
     }
 
     public Kind kind() {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,39 +30,45 @@ import java.util.function.Supplier;
  * first of its servers that answers, and in an older form if that server runs an older release.
  * Several threads may use it.
  *
- * <p>Each write has a deadline; see {@link WriteDeadlines}. The methods throw a {@link
- * ClientException} if no server answers.
+ * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link RetryRule} decides about all
+ * repetitions. The methods throw a {@link ClientException} if no server answers.
  */
 public final class KeyClient {
 
-    /**
-     * The usual time until the deadline of a write. With the two seconds that its replicas may then
-     * take, this is less than the five seconds that proxies often wait.
-     */
-    public static final Duration WRITE_TIME = Duration.ofMillis(2_500);
+    /** With these, a proxy answers {@code OPTIONS} itself. */
+    private static final Set<Integer> OPTIONS_NOT_PASSED_ON = Set.of(204, 403, 405, 501);
 
-    /** Gives an overloaded or starting node time to recover. */
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    /** A batch that changes nothing. With a deadline, its answer has the cluster's time. */
+    private static final NodeClient.Body READ_FOR_TIME =
+            NodeClient.Body.of(
+                    "application/x-ndjson", "{\"key\":\"mini-dynamo/time\",\"get\":true}");
+
+    private static final String LATEST_DEADLINE = "99999999999999";
 
     /** The longest page of a list that all releases accept. */
     private static final int MAX_OLD_PAGE_KEYS = 1_000;
 
-    private final NodeClient http;
+    private final ClientRuntime runtime;
     private final Supplier<List<Server>> servers;
     private final Duration timeout;
     private final int maxAttempts;
 
-    private final WriteDeadlines deadlines = new WriteDeadlines();
+    private final WriteDeadlines deadlines;
 
     /** The servers that have been found to run an older release. */
     private final Set<Server> older = ConcurrentHashMap.newKeySet();
 
-    /** The server that is asked first; null until one has answered. */
+    /** The server that is asked first; null before the first attempt. */
     private volatile @Nullable Server preferred;
 
+    /** Until a server has answered, the address is probably wrong, so one round is enough. */
+    private volatile boolean anyAnswered;
+
+    private volatile LinkEstimate link = LinkEstimate.FAST;
+
     /** Creates a client that repeats no request which a server has answered. */
-    public KeyClient(NodeClient http, Supplier<List<Server>> servers, Duration timeout) {
-        this(http, servers, timeout, 1);
+    public KeyClient(ClientRuntime runtime, Supplier<List<Server>> servers, Duration timeout) {
+        this(runtime, servers, timeout, 1);
     }
 
     /**
@@ -70,99 +77,111 @@ public final class KeyClient {
      *     unavailable
      */
     public KeyClient(
-            NodeClient http, Supplier<List<Server>> servers, Duration timeout, int maxAttempts) {
-        this.http = http;
+            ClientRuntime runtime,
+            Supplier<List<Server>> servers,
+            Duration timeout,
+            int maxAttempts) {
+        this.runtime = runtime;
+        this.deadlines = new WriteDeadlines(runtime);
         this.servers = servers;
         this.timeout = timeout;
         this.maxAttempts = maxAttempts;
     }
 
     /** Returns a client that asks only one node. */
-    public static KeyClient ofNode(NodeClient http, Server node, Duration timeout) {
-        return new KeyClient(http, () -> List.of(node), timeout);
+    public static KeyClient ofNode(ClientRuntime runtime, Server node, Duration timeout) {
+        return new KeyClient(runtime, () -> List.of(node), timeout);
+    }
+
+    public ClientRuntime runtime() {
+        return runtime;
     }
 
     // ---- one key
 
-    /** Sends a request for one key, and returns the answer, whatever its status. */
+    /**
+     * Sends a request for one key, and returns the answer, whatever its status. A failed write is
+     * {@code indeterminate} if any of its attempts may have been stored.
+     */
     public ServerAnswer send(KeyLine line, KeyQuery query) {
         AtomicReference<KeyLine> next = new AtomicReference<>(line);
-        return whileUnavailable(() -> {
-            ServerAnswer answer =
-                    ask(server -> sendTo(server, Objects.requireNonNull(next.get()), query));
+        return untilDone(server -> {
+            Attempt attempt = attempt(server, Objects.requireNonNull(next.get()), query);
+            ServerAnswer answer = attempt.answer();
+            if (answer == null || answer.status() == 413) { // A proxy may refuse the size.
+                return attempt;
+            }
+            if (!isOfNode(answer.http())) {
+                return new Attempt(
+                        attempt.mayBeStored()
+                                ? Attempt.Result.UNANSWERED
+                                : Attempt.Result.UNREACHABLE,
+                        null,
+                        "status " + answer.status() + ", but this is not a Mini Dynamo node",
+                        attempt.timing());
+            }
             // Some replicas may have stored a write that failed. With this context, later attempts
             // replace that write instead of adding a second value to a cart.
             if (!answer.context().isEmpty()) {
                 next.set(line.replacing(answer.context()));
             }
-            return answer;
+            // A write that has got its version was in time, however late its failure is reported.
+            boolean wasInTime = attempt.result() == Attempt.Result.LATE && attempt.mayBeStored();
+            return wasInTime ? attempt.as(Attempt.Result.UNAVAILABLE) : attempt;
         });
     }
 
-    private ServerAnswer sendTo(Server server, KeyLine line, KeyQuery query) throws IOException {
-        ServerAnswer answer =
-                inKnownForm(
-                        server,
-                        List.of(query.pathOf(line), query.olderPathOf(line)),
-                        path -> sendTo(server, line, path));
-        if (!isOfNode(answer.http()) && answer.status() != 413) { // A proxy may refuse the size.
-            throw new IOException(
-                    "status " + answer.status() + ", but this is not a Mini Dynamo node");
+    private Attempt attempt(Server server, KeyLine line, KeyQuery query) throws IOException {
+        List<String> forms = List.of(query.pathOf(line), query.olderPathOf(line, nowMillis()));
+        if (line.action() == KeyLine.Action.GET) {
+            return read(server, forms);
         }
-        return answer;
-    }
-
-    private ServerAnswer sendTo(Server server, KeyLine line, String path) throws IOException {
         ValueToWrite value = line.values().isEmpty() ? null : line.values().getFirst();
         NodeClient.Body body =
                 value == null ? null : new NodeClient.Body(value.contentType(), value.bytes());
-        WriteDeadlines.Write request =
+        long allowed = link.allowedMillis(line.bytes());
+        Duration wait = timeout.plusMillis(allowed - LinkEstimate.WRITE_MILLIS);
+        return write(
+                server,
+                line.bytes(),
+                allowed,
                 deadline -> {
                     Map<String, String> headers = new LinkedHashMap<>(deadline);
                     headers.put(KeyHeaders.CONTEXT, line.context());
-                    return http.send(
-                            line.action().name(), server.address(), path, body, headers, timeout);
-                };
-        return line.action() == KeyLine.Action.GET
-                ? new ServerAnswer(server, request.send(Map.of()))
-                : writeInTime(server, request);
+                    return inKnownForm(
+                            server,
+                            forms,
+                            path ->
+                                    runtime.send(
+                                            line.action().name(),
+                                            server.address(),
+                                            path,
+                                            body,
+                                            headers,
+                                            wait));
+                });
     }
 
-    /** Repeats a write with more time for as long as it is rejected because it came too late. */
-    private ServerAnswer writeInTime(Server server, WriteDeadlines.Write write) throws IOException {
-        for (Duration allowed = WRITE_TIME; ; allowed = moreTimeThan(allowed)) {
-            ServerAnswer answer = write(server, allowed, write);
-            if (!answer.afterDeadline()
-                    || !answer.isRejected()
-                    || allowed.equals(moreTimeThan(allowed))) {
-                return answer;
-            }
-        }
-    }
-
-    /** Doubles the time until a deadline, up to the timeout of this client, and at least once. */
-    public Duration moreTimeThan(Duration allowed) {
-        long limit = Math.max(timeout.toMillis(), 2 * WRITE_TIME.toMillis());
-        return Duration.ofMillis(Math.min(2 * allowed.toMillis(), limit));
+    private Attempt read(Server server, List<String> forms) throws IOException {
+        Form get = path -> runtime.send("GET", server.address(), path, null, Map.of(), timeout);
+        return Attempt.of(inKnownForm(server, forms, get), Attempt.Timing.NONE);
     }
 
     /** The request for the time also keeps the write away from a node that is paused. */
-    private ServerAnswer write(Server server, Duration allowed, WriteDeadlines.Write write)
+    private Attempt write(Server server, long bytes, long allowedMillis, WriteDeadlines.Write write)
             throws IOException {
         if (deadlines.needsTime(server)) {
-            NodeClient.Response description = options(server);
-            if (isUnavailable(description.status())) {
-                return new ServerAnswer(server, description);
+            Attempt asked = askForTime(server);
+            if (asked.result() != Attempt.Result.ANSWERED) {
+                return asked;
             }
         }
-        return deadlines.send(server, allowed, write);
+        return deadlines.send(server, bytes, allowedMillis, write);
     }
 
-    /** Returns the cluster's time if the last server has reported it, and else the local time. */
+    /** Returns the cluster's time if a server has reported it, and else the local time. */
     public long nowMillis() {
-        Server server = preferred;
-        return Objects.requireNonNullElseGet(
-                server == null ? null : deadlines.nowMillis(server), System::currentTimeMillis);
+        return deadlines.nowMillis();
     }
 
     /** Returns a sentence if a write that was given up may still win; else an empty text. */
@@ -195,86 +214,122 @@ public final class KeyClient {
                         query.pathOfList(prefix, cursor, limit),
                         old.pathOfList(prefix, cursor, limit),
                         old.pathOfList(prefix, cursor, Math.min(limit, MAX_OLD_PAGE_KEYS)));
-        return whileUnavailable(() ->
-                ask(server ->
-                        inKnownForm(
-                                server,
-                                forms,
-                                path ->
-                                        new ServerAnswer(
-                                                server,
-                                                http.send(
-                                                        "GET",
-                                                        server.address(),
-                                                        path,
-                                                        null,
-                                                        timeout)))));
+        return untilDone(server -> read(server, forms));
+    }
+
+    /** Returns what the attempts so far have shown about the link, such as the size for a batch. */
+    public LinkEstimate link() {
+        return link;
     }
 
     /**
-     * Sends a batch once. Only its sender knows which of its lines have to be repeated.
+     * Sends a batch once, as one of some {@link Attempts}. Only its sender knows which of its lines
+     * have to be repeated.
      *
-     * @param allowed the time until its deadline, at which it ends with the results so far
+     * @param bytes its size, as it was counted for {@link LinkEstimate#hasRoom}
      */
-    public ServerAnswer post(byte[] lines, KeyQuery query, Duration allowed) {
+    public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
+            throws IOException {
         NodeClient.Body body = new NodeClient.Body("application/x-ndjson", lines);
-        return ask(server ->
-                write(
-                        server,
-                        allowed,
-                        deadline -> {
-                            Duration wait =
-                                    deadline.isEmpty()
-                                            ? timeout.plusMillis(BatchOperation.MAX_MILLIS)
-                                            : timeout.plus(allowed);
-                            return http.send(
+        long allowed = link.allowedMillis(bytes);
+        return write(
+                server,
+                bytes,
+                allowed,
+                deadline -> {
+                    long millis =
+                            deadline.isEmpty()
+                                    ? Math.max(allowed, BatchOperation.MAX_MILLIS)
+                                    : allowed;
+                    return new ServerAnswer(
+                            server,
+                            runtime.send(
                                     "POST",
                                     server.address(),
                                     query.pathOfBatch(),
                                     body,
                                     deadline,
-                                    wait);
-                        }));
+                                    timeout.plusMillis(millis)));
+                });
     }
 
     /** Returns the limits of the cluster, or {@link KeyApiDescription#UNKNOWN}. */
     public KeyApiDescription describe() {
-        ServerAnswer answer =
-                whileUnavailable(() -> ask(server -> new ServerAnswer(server, options(server))));
-        KeyApiDescription description = answer.ok() ? answer.as(KeyApiDescription.class) : null;
+        ServerAnswer answer = untilDone(this::askForTime);
+        KeyApiDescription description =
+                cartPrefixesIn(answer) == null ? null : answer.as(KeyApiDescription.class);
         return description != null && description.maxValueBytes() > 0
                 ? description
                 : KeyApiDescription.UNKNOWN;
     }
 
-    /** Returns the prefixes of carts, or null if the server runs an older release. */
+    /**
+     * Returns the prefixes of the keys that may be carts, or null if the server runs a release
+     * without batches.
+     */
     public @Nullable List<String> cartPrefixes() {
-        ServerAnswer answer =
-                whileUnavailable(() -> ask(server -> new ServerAnswer(server, options(server))));
-        List<String> prefixes = cartPrefixesIn(answer.http());
-        if (prefixes == null) {
-            preferred = null; // The server may be no node at all.
+        ServerAnswer answer = untilDone(this::askForTime);
+        if (takesBatches(answer) && cartPrefixesIn(answer) == null) {
+            answer = untilDone(this::askForTime); // The description may only have been lost.
         }
-        return prefixes;
+        if (!takesBatches(answer)) {
+            if (isUnavailable(answer.status())) {
+                throw isOfNode(answer.http())
+                        ? answer.refusal()
+                        : new ClientException(
+                                ClientException.Kind.UNREACHABLE, answer.refusal().sentence());
+            }
+            // The server may be no node at all.
+            anyAnswered = String.valueOf(answer.header("Allow")).contains("PUT");
+            return null;
+        }
+        return Objects.requireNonNullElse(
+                cartPrefixesIn(answer), KeyApiDescription.UNKNOWN.siblings());
     }
 
-    private NodeClient.Response options(Server server) throws IOException {
-        NodeClient.Response description =
-                http.send("OPTIONS", server.address(), "/kv", null, timeout);
-        if (!isUnavailable(description.status())) {
-            deadlines.record(server, description);
+    /**
+     * The answer also has the {@link KeyApiDescription}, unless a proxy keeps {@code OPTIONS} away.
+     */
+    private Attempt askForTime(Server server) throws IOException {
+        NodeClient.Response answer = null;
+        try {
+            answer = runtime.send("OPTIONS", server.address(), "/kv", null, Map.of(), timeout);
+        } catch (IOException e) {
+            // A proxy may refuse a method by closing the connection.
+            if (e instanceof HttpTimeoutException || WriteDeadlines.isBeforeConnection(e)) {
+                throw e;
+            }
         }
-        return description;
+        if (answer == null || OPTIONS_NOT_PASSED_ON.contains(answer.status())) {
+            answer =
+                    runtime.send(
+                            "POST",
+                            server.address(),
+                            "/kv?r=1",
+                            READ_FOR_TIME,
+                            Map.of(KeyHeaders.DEADLINE, LATEST_DEADLINE),
+                            timeout);
+        }
+        Attempt attempt = Attempt.of(new ServerAnswer(server, answer), Attempt.Timing.NONE);
+        if (isUnavailable(answer.status()) && answer.header(KeyHeaders.TIME) == null) {
+            return attempt;
+        }
+        deadlines.record(server, answer);
+        return attempt.as(Attempt.Result.ANSWERED);
     }
 
-    private static @Nullable List<String> cartPrefixesIn(NodeClient.Response response) {
-        return response.ok() ? AnswerReader.cartPrefixes(response.bytes()) : null;
+    private static @Nullable List<String> cartPrefixesIn(ServerAnswer answer) {
+        return answer.ok() ? AnswerReader.cartPrefixes(answer.http().bytes()) : null;
     }
 
     // ---- older releases
 
+    private static boolean takesBatches(ServerAnswer time) {
+        return time.header(KeyHeaders.TIME) != null || cartPrefixesIn(time) != null;
+    }
+
     private interface Form {
-        ServerAnswer send(String path) throws IOException;
+        NodeClient.Response send(String path) throws IOException;
     }
 
     /**
@@ -283,17 +338,18 @@ public final class KeyClient {
      */
     private ServerAnswer inKnownForm(Server server, List<String> paths, Form form)
             throws IOException {
-        ServerAnswer answer = form.send(paths.getFirst());
+        ServerAnswer answer = new ServerAnswer(server, form.send(paths.getFirst()));
         for (int i = 1; i < paths.size() && answer.status() == 400; i++) {
             if (!paths.get(i).equals(paths.get(i - 1)) && isOlder(server)) {
-                answer = new ServerAnswer(server, form.send(paths.get(i)).http(), true, false);
+                answer = new ServerAnswer(server, form.send(paths.get(i)), true);
             }
         }
         return answer;
     }
 
     private boolean isOlder(Server server) throws IOException {
-        if (!older.contains(server) && cartPrefixesIn(options(server)) == null) {
+        if (!older.contains(server)
+                && !takesBatches(Objects.requireNonNull(askForTime(server).answer()))) {
             older.add(server);
         }
         return older.contains(server);
@@ -301,52 +357,99 @@ public final class KeyClient {
 
     // ---- failover and repetition
 
-    /**
-     * Begins with the server that has answered last, or with the next one if it was unavailable.
-     */
-    private ServerAnswer ask(Failover.Attempt<ServerAnswer> attempt) {
-        List<Server> inOrder = new ArrayList<>(servers.get());
-        Collections.rotate(inOrder, -Math.max(0, inOrder.indexOf(preferred)));
-        ServerAnswer answer = Failover.firstAnswer(inOrder, attempt, "no node answered");
-        int next = (inOrder.indexOf(answer.server()) + 1) % inOrder.size();
-        preferred = isUnavailable(answer.status()) ? inOrder.get(next) : answer.server();
-        return answer;
-    }
-
     /** A dashboard answers 502 if its node has ended during a write. */
     public static boolean isUnavailable(int status) {
         return status == 502 || status == 503 || status == 504;
     }
 
-    private ServerAnswer whileUnavailable(Supplier<ServerAnswer> request) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                ServerAnswer answer = request.get();
-                if (!isUnavailable(answer.status()) || !awaitNextAttempt(attempt)) {
-                    return answer;
-                }
-            } catch (ClientException noAnswer) {
-                if (!awaitNextAttempt(attempt)) {
-                    throw noAnswer;
-                }
-            }
-        }
+    /** Makes one attempt; throws an exception only if nothing can have been written. */
+    public interface Sender {
+        Attempt sendTo(Server server) throws IOException;
     }
 
-    /**
-     * Waits, and returns true, if another attempt may follow this number of failed ones. None does
-     * if no server has ever answered, because the address is probably wrong.
-     */
-    public boolean awaitNextAttempt(int failedAttempts) {
-        if (failedAttempts >= maxAttempts || preferred == null) {
-            return false;
+    private ServerAnswer untilDone(Sender sender) {
+        Attempts attempts = new Attempts();
+        Attempt last = attempts.send(sender);
+        boolean earlierMayBeStored = false;
+        while (attempts.repeatsAfter(last)) {
+            earlierMayBeStored |= last.mayBeStored();
+            last = attempts.send(sender);
         }
-        try {
-            Thread.sleep(RETRY_DELAY);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+        ServerAnswer answer = last.answer();
+        boolean indeterminate = earlierMayBeStored || last.result() == Attempt.Result.UNANSWERED;
+        if (answer == null) {
+            throw indeterminate
+                    ? new ClientException(
+                            ClientException.Kind.INDETERMINATE,
+                            attempts.noAnswer().sentence() + " The write may have been stored")
+                    : attempts.noAnswer();
+        }
+        return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
+    }
+
+    public Attempts newAttempts() {
+        return new Attempts();
+    }
+
+    /** The attempts for one request or batch. Carries out what {@link RetryRule} decides. */
+    public final class Attempts {
+
+        /** The first one gets the next attempt. */
+        private final List<Server> inOrder = new ArrayList<>();
+
+        private final Map<Server, String> problems = new LinkedHashMap<>();
+        private RetryRule.Failures failures = RetryRule.Failures.NONE;
+
+        private Attempts() {}
+
+        public Attempt send(Sender sender) {
+            if (failures.servers() == 0) {
+                inOrder.clear();
+                inOrder.addAll(servers.get());
+                Collections.rotate(inOrder, -Math.max(0, inOrder.indexOf(preferred)));
+            }
+            if (inOrder.isEmpty()) {
+                return Attempt.unreachable("");
+            }
+            Server server = inOrder.getFirst();
+            Attempt attempt;
+            try {
+                attempt = sender.sendTo(server);
+            } catch (IOException e) {
+                attempt = Attempt.unreachable(ClientException.reasonOf(e));
+            }
+            if (attempt.answer() == null) {
+                problems.put(server, server.name() + " (" + attempt.problem() + ")");
+            } else {
+                anyAnswered = true;
+            }
+            return attempt;
+        }
+
+        /** Waits for as long as is necessary, and returns whether another attempt follows. */
+        public boolean repeatsAfter(Attempt attempt) {
+            RetryRule rule =
+                    new RetryRule(
+                            inOrder.size(), anyAnswered ? maxAttempts : 1, timeout.toMillis());
+            RetryRule.Decision decision;
+            synchronized (KeyClient.this) {
+                decision = rule.decide(attempt, failures, link);
+                link = decision.link();
+            }
+            failures = decision.failures();
+            Collections.rotate(inOrder, decision.changesServer() ? -1 : 0);
+            preferred = inOrder.isEmpty() ? null : inOrder.getFirst();
+            runtime.sleep(decision.waitMillis());
+            return decision.verdict() == RetryRule.Verdict.REPEAT;
+        }
+
+        public ClientException noAnswer() {
+            return new ClientException(
+                    ClientException.Kind.UNREACHABLE,
+                    "no node answered"
+                            + (problems.isEmpty()
+                                    ? ""
+                                    : ": " + String.join(", ", problems.values())));
         }
     }
 }

@@ -69,9 +69,9 @@ public final class KeyQuery {
     }
 
     /** Returns the same request for older releases, which know an expiry only in whole seconds. */
-    String olderPathOf(KeyLine line) {
+    String olderPathOf(KeyLine line, long nowMillis) {
         long expiry = expiryOf(line);
-        long seconds = Math.max(1, Math.round((expiry - System.currentTimeMillis()) / 1e3));
+        long seconds = Math.max(1, Math.round((expiry - nowMillis) / 1e3));
         KeyQuery query = expiry == Cell.NEVER ? this : ttl(String.valueOf(seconds));
         return "/kv?key=" + EncodedKey.encode(line.key()) + query.with("repair", null).text();
     }

@@ -18,6 +18,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLContext;
 
@@ -25,7 +30,7 @@ import javax.net.ssl.SSLContext;
  * The HTTP client for nodes, dashboards and agents. Dashboards, agents and commands use it. A
  * server is given as {@code host:port} or as a URL.
  */
-public final class NodeClient {
+public final class NodeClient implements ClientRuntime {
 
     /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -35,6 +40,10 @@ public final class NodeClient {
 
     /** Longer than the second after which a node reports that its event loop hangs. */
     private static final Duration HEALTH_TIMEOUT = Duration.ofMillis(1500);
+
+    private static final ExecutorService THREADS =
+            Executors.newCachedThreadPool(
+                    Thread.ofPlatform().name("client-", 1).daemon().factory());
 
     private final TimeLimitedHttpClient http;
     private final String scheme;
@@ -78,6 +87,30 @@ public final class NodeClient {
 
     public boolean hasApiToken() {
         return apiToken != null;
+    }
+
+    @Override
+    public long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    @Override
+    public long wallMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public void sleep(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            throw ClientException.interrupted();
+        }
+    }
+
+    @Override
+    public <T> Future<T> start(Callable<T> task) {
+        return THREADS.submit(task);
     }
 
     public record Body(String contentType, byte[] bytes) {
@@ -141,11 +174,7 @@ public final class NodeClient {
         return send(method, address, path, body, Map.of(), timeout);
     }
 
-    /**
-     * Sends a request with additional headers. Those with a blank value are omitted.
-     *
-     * @throws ClientException if a value is not valid in a header
-     */
+    @Override
     public Response send(
             String method,
             String address,

@@ -1,5 +1,6 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ValueFields;
@@ -9,6 +10,7 @@ import dev.minidynamo.store.coordinator.ValueToWrite;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 import java.util.List;
@@ -21,10 +23,8 @@ import java.util.regex.Pattern;
  *
  * @param inOlderForm whether the server runs an older release, and has got the request without a
  *     parameter that it does not know
- * @param afterDeadline whether the node has answered after the deadline of the request
  */
-public record ServerAnswer(
-        Server server, NodeClient.Response http, boolean inOlderForm, boolean afterDeadline) {
+public record ServerAnswer(Server server, NodeClient.Response http, boolean inOlderForm) {
 
     /** About five lines of a terminal. */
     private static final int MAX_REASON_CHARS = 400;
@@ -33,7 +33,7 @@ public record ServerAnswer(
     private static final Pattern PAGE_TITLE = Pattern.compile("<title>([^<]+)</title>");
 
     public ServerAnswer(Server server, NodeClient.Response http) {
-        this(server, http, false, false);
+        this(server, http, false);
     }
 
     public int status() {
@@ -64,9 +64,12 @@ public record ServerAnswer(
         return http.ok() || status() == 300 || status() == 404;
     }
 
-    /** Whether the answer says that the request was refused, and has changed nothing. */
-    public boolean isRejected() {
-        return json().path("outcome").asString("").equals(RequestOutcome.REJECTED.word());
+    /** Whether this is an error after which the write can have been stored all the same (P2). */
+    public boolean mayBeStored() {
+        RequestOutcome outcome = RequestOutcome.ofWord(json().path("outcome").asString(""));
+        return status() >= 500
+                ? outcome != RequestOutcome.REJECTED
+                : outcome == RequestOutcome.INDETERMINATE;
     }
 
     /** Returns the context of a cart, or an empty text. */
@@ -99,14 +102,32 @@ public record ServerAnswer(
                 ClientException.Kind.UNREACHABLE, server.name() + " is not a Mini Dynamo node");
     }
 
+    /** Returns this error as the outcome of a write of which an attempt may have been stored. */
+    ServerAnswer asIndeterminate(boolean byEarlierAttempt) {
+        ObjectNode problem =
+                json() instanceof ObjectNode given ? given : JsonMapping.MAPPER.createObjectNode();
+        problem.put("outcome", RequestOutcome.INDETERMINATE.word());
+        if (byEarlierAttempt) {
+            problem.put(
+                    "detail",
+                    "an earlier attempt may have been stored; the last one failed: " + reason());
+        }
+        byte[] body = JsonMapping.MAPPER.writeValueAsBytes(problem);
+        return new ServerAnswer(
+                server, new NodeClient.Response(status(), body, http.headers()), inOlderForm);
+    }
+
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
+        return ClientException.ofRefusal(server.name(), status(), reason());
+    }
+
+    private String reason() {
         String title = json().path("title").asString("");
         Matcher page = PAGE_TITLE.matcher(http.text());
         String text = page.find() ? page.group(1) : http.text();
         String other = title.isEmpty() ? ValueTextDecoder.truncate(text, MAX_REASON_CHARS) : title;
         String detail = http.detail();
-        return ClientException.ofRefusal(
-                server.name(), status(), detail.isEmpty() ? other : detail);
+        return detail.isEmpty() ? other : detail;
     }
 }

@@ -8,12 +8,11 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
-import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Gives each write a deadline, so that an attempt without an answer cannot win later (P2).
@@ -28,11 +27,11 @@ import java.util.concurrent.TimeUnit;
 final class WriteDeadlines {
 
     /** An older report is renewed, because a computer's monotonic clock stops while it sleeps. */
-    private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(10);
+    private static final long MAX_REPORT_AGE_MILLIS = 10_000;
 
     /** Sends a write with these additional headers. */
     interface Write {
-        NodeClient.Response send(Map<String, String> headers) throws IOException;
+        ServerAnswer send(Map<String, String> headers) throws IOException;
     }
 
     /**
@@ -40,17 +39,9 @@ final class WriteDeadlines {
      *
      * @param clusterMillis null if it has never told the time
      */
-    private record Report(@Nullable Long clusterMillis, long receivedNanos) {
+    private record Report(@Nullable Long clusterMillis, long receivedMillis) {}
 
-        Duration age() {
-            return Duration.ofNanos(System.nanoTime() - receivedNanos);
-        }
-
-        @Nullable Long nowMillis() {
-            return clusterMillis == null ? null : (Long) (clusterMillis + age().toMillis());
-        }
-    }
-
+    private final ClientRuntime runtime;
     private final Map<Server, Report> reports = new ConcurrentHashMap<>();
 
     /** The servers that have left the last write without an answer, and may be paused. */
@@ -62,12 +53,16 @@ final class WriteDeadlines {
     /** The names of those of these at which an attempt was given up. */
     private final Set<String> mayStillWrite = new ConcurrentSkipListSet<>();
 
+    WriteDeadlines(ClientRuntime runtime) {
+        this.runtime = runtime;
+    }
+
     /** Whether the server has to be asked for the time before it gets a write. */
     boolean needsTime(Server server) {
         Report report = reports.get(server);
         return report == null
                 || silent.contains(server)
-                || report.age().compareTo(MAX_REPORT_AGE) > 0;
+                || runtime.monotonicMillis() - report.receivedMillis > MAX_REPORT_AGE_MILLIS;
     }
 
     /** Records an answer that has the time unless it comes from an older release. */
@@ -77,7 +72,7 @@ final class WriteDeadlines {
             ignoring.add(server);
             millis = nowMillis(server);
         }
-        reports.put(server, new Report(millis, System.nanoTime()));
+        reports.put(server, new Report(millis, runtime.monotonicMillis()));
         silent.remove(server);
     }
 
@@ -89,20 +84,31 @@ final class WriteDeadlines {
     /** Returns the cluster's time, or null if this server has not reported it. */
     @Nullable Long nowMillis(Server server) {
         Report report = reports.get(server);
-        return report == null ? null : report.nowMillis();
+        return report == null || report.clusterMillis == null
+                ? null
+                : (Long) (report.clusterMillis + runtime.monotonicMillis() - report.receivedMillis);
+    }
+
+    /** Returns the earliest time that a server has reported, or else the local time. */
+    long nowMillis() {
+        return reports.keySet().stream()
+                .map(this::nowMillis)
+                .filter(Objects::nonNull)
+                .min(Long::compare)
+                .orElseGet(runtime::wallMillis);
     }
 
     /**
-     * Sends a write whose deadline is {@code allowed} away. If no node answers it, this method ends
-     * only when the attempt can no longer win against a later write.
+     * Sends a write whose deadline is {@code allowedMillis} away.
+     *
+     * @throws IOException if it was not sent
      */
-    ServerAnswer send(Server server, Duration allowed, Write write) throws IOException {
+    Attempt send(Server server, long bytes, long allowedMillis, Write write) throws IOException {
         Long now = nowMillis(server);
-        Long deadline = now == null ? null : (Long) (now + allowed.toMillis());
-        long harmlessFromNanos =
-                System.nanoTime()
-                        + allowed.plusMillis(CoordinatorOptions.MAX_DRIFT_MILLIS + 1).toNanos();
-        NodeClient.Response answer;
+        Long deadline = now == null ? null : (Long) (now + allowedMillis);
+        long start = runtime.monotonicMillis();
+        ServerAnswer answer = null;
+        String problem = "";
         try {
             answer =
                     write.send(
@@ -110,22 +116,34 @@ final class WriteDeadlines {
                                     ? Map.of()
                                     : Map.of(KeyHeaders.DEADLINE, deadline.toString()));
         } catch (IOException noAnswer) {
-            if (!isBeforeConnection(noAnswer)) {
-                giveUp(server, deadline != null, harmlessFromNanos);
+            if (isBeforeConnection(noAnswer)) {
+                throw noAnswer;
             }
-            throw noAnswer;
+            problem = ClientException.reasonOf(noAnswer);
         }
-        Long answered = timeIn(answer);
+        long took = runtime.monotonicMillis() - start;
+        long open =
+                deadline == null
+                        ? 0
+                        : allowedMillis + CoordinatorOptions.MAX_DRIFT_MILLIS + 1 - took;
+        Attempt.Timing timing = new Attempt.Timing(bytes, allowedMillis, took, Math.max(0, open));
+        Long answered = answer == null ? null : timeIn(answer.http());
+        if (answer == null || (answered == null && isOfProxy(answer.http()))) {
+            silent.add(server);
+            if (ignoring.contains(server)) {
+                mayStillWrite.add(server.name());
+            }
+            return new Attempt(Attempt.Result.UNANSWERED, answer, problem, timing);
+        }
         if (answered != null || (deadline != null && answer.ok())) {
-            record(server, answer);
-        } else if (isOfProxy(answer)) {
-            giveUp(server, deadline != null, harmlessFromNanos);
+            record(server, answer.http());
         }
-        return new ServerAnswer(
-                server, answer, false, deadline != null && answered != null && answered > deadline);
+        boolean afterDeadline = deadline != null && answered != null && answered > deadline;
+        Attempt attempt = Attempt.of(answer, timing);
+        return afterDeadline && answer.status() == 503 ? attempt.as(Attempt.Result.LATE) : attempt;
     }
 
-    private static boolean isBeforeConnection(IOException failure) {
+    static boolean isBeforeConnection(IOException failure) {
         return failure.getCause() instanceof ConnectException
                 || failure.getCause() instanceof HttpConnectTimeoutException;
     }
@@ -136,18 +154,6 @@ final class WriteDeadlines {
         return answer.status() == 502
                 || answer.status() == 504
                 || (answer.status() >= 500 && !json);
-    }
-
-    private void giveUp(Server server, boolean hadDeadline, long harmlessFromNanos) {
-        silent.add(server);
-        if (ignoring.contains(server)) {
-            mayStillWrite.add(server.name());
-        }
-        try {
-            TimeUnit.NANOSECONDS.sleep(hadDeadline ? harmlessFromNanos - System.nanoTime() : 0);
-        } catch (InterruptedException e) {
-            throw ClientException.interrupted();
-        }
     }
 
     /** Returns a sentence about the attempts that may still win, or an empty text. */

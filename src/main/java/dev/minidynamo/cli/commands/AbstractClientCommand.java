@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.ServerAnswer;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
@@ -59,14 +61,20 @@ abstract class AbstractClientCommand implements Callable<Integer> {
             }
             return status;
         } catch (CommandException refused) {
-            throw reported(refused);
+            throw reported(refused, false);
         } catch (ClientException failed) {
-            throw reported(toCommandException(failed));
+            throw reported(
+                    toCommandException(failed),
+                    failed.kind() == ClientException.Kind.INDETERMINATE);
         }
     }
 
-    private CommandException reported(CommandException refused) {
-        json(Map.of("problem", Map.of("detail", refused.sentence())));
+    private CommandException reported(CommandException refused, boolean indeterminate) {
+        Map<String, String> problem = new TreeMap<>(Map.of("detail", refused.sentence()));
+        if (indeterminate) {
+            problem.put("outcome", RequestOutcome.INDETERMINATE.word());
+        }
+        json(Map.of("problem", problem));
         return refused;
     }
 
@@ -76,7 +84,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 switch (failure.kind()) {
                     case INVALID -> CommandException.USAGE;
                     case FAILED -> FAILED;
-                    case UNREACHABLE -> UNREACHABLE;
+                    case UNREACHABLE, INDETERMINATE -> UNREACHABLE;
                 };
         return new CommandException(status, failure.sentence());
     }

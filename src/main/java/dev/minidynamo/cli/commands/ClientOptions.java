@@ -21,7 +21,7 @@ class ClientOptions {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** A second apart, these take about half a minute. */
-    private static final int MAX_ATTEMPTS = 30;
+    static final int MAX_ATTEMPTS = 30;
 
     /** The default address of the dashboard, for the commands that need one. */
     static final String DASHBOARD = "${env:MINI_DYNAMO_DASHBOARD:-http://localhost:8080}";
@@ -40,7 +40,9 @@ class ClientOptions {
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long to wait for an answer; a slow upload gets up to a minute more"
+                            + " (default: ${DEFAULT-VALUE}).")
     Duration timeout = Duration.ZERO;
 
     /** The flags of commands that read or write keys: the nodes, and the API token. */

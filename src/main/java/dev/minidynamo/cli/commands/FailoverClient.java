@@ -1,7 +1,6 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.Failover;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
@@ -94,12 +93,17 @@ final class FailoverClient {
     /** Sends the request to the servers in turn, until one gives a valid answer. */
     ServerAnswer send(Call call) {
         String summary = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
-        try {
-            return Failover.firstAnswer(
-                    servers(), server -> sendToRightKind(server, call), summary);
-        } catch (ClientException noAnswer) {
-            throw AbstractClientCommand.toCommandException(noAnswer);
+        List<String> reasons = new ArrayList<>();
+        for (Server server : servers()) {
+            try {
+                return sendToRightKind(server, call);
+            } catch (IOException e) {
+                reasons.add(server.name() + " (" + ClientException.reasonOf(e) + ")");
+            }
         }
+        throw new CommandException(
+                AbstractClientCommand.UNREACHABLE,
+                summary + (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + ".");
     }
 
     private ServerAnswer sendToRightKind(Server server, Call call) throws IOException {

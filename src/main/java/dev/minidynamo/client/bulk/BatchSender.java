@@ -6,6 +6,7 @@ import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.AnswerReader;
+import dev.minidynamo.client.Attempt;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
@@ -19,7 +20,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,8 +38,8 @@ final class BatchSender {
     /** With this size, lines stay within the limit of a batch however they are escaped. */
     static final int BYTES_PER_BATCH = KeyLimits.MAX_BATCH_BYTES / 8;
 
-    /** A batch that takes less time than this is followed by a larger one. */
-    private static final Duration QUICK = KeyClient.WRITE_TIME.dividedBy(4);
+    /** About what the names and quotes of a line take, which is most of a short one. */
+    private static final int JSON_BYTES_PER_LINE = 30;
 
     private final KeyClient client;
     private final KeyQuery query;
@@ -47,15 +47,7 @@ final class BatchSender {
     /** The prefixes of carts; null if the cluster has not said which they are. */
     private @Nullable List<byte[]> cartPrefixes;
 
-    private volatile Support support = Support.UNKNOWN;
-
-    /** Lowered when a proxy refuses a batch. A larger line is sent as a single request. */
-    private long maxBytes = BYTES_PER_BATCH;
-
-    /** The size of the next batch, and the time until its deadline. A slow line changes both. */
-    private long nextBytes = BYTES_PER_BATCH;
-
-    private Duration allowed = KeyClient.WRITE_TIME;
+    private Support support = Support.UNKNOWN;
 
     private enum Support {
         UNKNOWN,
@@ -108,6 +100,9 @@ final class BatchSender {
         /** The first request that must not be repeated; the number of requests if there is none. */
         private int firstFinalFailure;
 
+        /** The last line for which a node has refused a whole batch; -1 if there is none. */
+        private int invalid = -1;
+
         Sending(List<KeyLine> requests) {
             this.requests = requests;
             this.results = new LineResult[requests.size()];
@@ -117,28 +112,20 @@ final class BatchSender {
 
         /** Sends batches of the lines that are still open, for as long as that is worthwhile. */
         void run() {
-            int failedAttempts = 0;
-            List<Integer> batch = nextBatch(0);
-            while (!batch.isEmpty()) {
-                int finalFailure = firstFinalFailure;
-                long limit = maxBytes;
-                if (support == Support.SINGLE_REQUESTS
-                        || requests.get(batch.getFirst()).bytes() > maxBytes) {
+            KeyClient.Attempts attempts = client.newAttempts();
+            for (List<Integer> batch = nextBatch(0);
+                    !batch.isEmpty();
+                    batch = nextBatch(batch.getFirst())) {
+                if (support == Support.SINGLE_REQUESTS || !fits(batch.getFirst(), 0)) {
                     sendSingly(batch);
+                    attempts = client.newAttempts();
                 } else {
-                    post(batch);
+                    Attempt attempt = post(batch, attempts);
+                    if (!attempts.repeatsAfter(attempt)
+                            && attempt.result() != Attempt.Result.ANSWERED) {
+                        return;
+                    }
                 }
-                boolean advanced =
-                        batch.stream().anyMatch(index -> results[index].succeeded())
-                                || firstFinalFailure < finalFailure
-                                || maxBytes < limit;
-                failedAttempts = advanced ? 0 : failedAttempts + 1;
-                if (!advanced
-                        && support == Support.BATCHES
-                        && !client.awaitNextAttempt(failedAttempts)) {
-                    return;
-                }
-                batch = nextBatch(batch.getFirst());
             }
         }
 
@@ -148,18 +135,29 @@ final class BatchSender {
             long bytes = 0;
             for (int i = from; i < firstFinalFailure && batch.size() < LINES_PER_BATCH; i++) {
                 if (!results[i].succeeded()) {
-                    bytes += requests.get(i).bytes();
-                    if (bytes > Math.min(nextBytes, maxBytes) && !batch.isEmpty()) {
-                        break;
+                    if (!fits(i, bytes)) {
+                        return batch.isEmpty() ? List.of(i) : batch;
                     }
+                    bytes += bytesOf(i);
                     batch.add(i);
                 }
             }
             return batch;
         }
 
+        private boolean fits(int index, long batchBytes) {
+            long bytes = bytesOf(index);
+            return index != invalid
+                    && batchBytes + bytes <= BYTES_PER_BATCH
+                    && client.link().hasRoom(batchBytes, bytes);
+        }
+
+        private long bytesOf(int index) {
+            return requests.get(index).bytes() + JSON_BYTES_PER_LINE;
+        }
+
         private long bytesOf(List<Integer> batch) {
-            return batch.stream().mapToLong(index -> requests.get(index).bytes()).sum();
+            return batch.stream().mapToLong(this::bytesOf).sum();
         }
 
         /** A repetition replaces what a failed write of a cart may have stored. */
@@ -177,54 +175,52 @@ final class BatchSender {
 
         // ---- batches
 
-        private void post(List<Integer> open) {
-            long startNanos = System.nanoTime();
-            boolean late = false;
-            try {
-                ServerAnswer answer = client.post(encode(open), query, allowed);
-                late = answer.afterDeadline();
-                recordAll(open, answer);
-            } catch (ClientException noAnswer) {
-                open.forEach(index -> record(index, unknown(noAnswer), false));
+        /** Sends a batch once, and records the results of its lines. */
+        private Attempt post(List<Integer> open, KeyClient.Attempts attempts) {
+            Attempt attempt =
+                    attempts.send(
+                            server -> client.post(server, encode(open), bytesOf(open), query));
+            ServerAnswer answer = attempt.answer();
+            if (answer == null) {
+                LineResult all = failed(attempt.mayBeStored(), attempts.noAnswer());
+                open.forEach(index -> record(index, all, false));
+                return attempt;
             }
-            boolean quick = System.nanoTime() - startNanos < QUICK.toNanos();
-            boolean anySucceeded = open.stream().anyMatch(index -> results[index].succeeded());
-            if (anySucceeded && quick) {
-                nextBytes = Math.min(2 * nextBytes, BYTES_PER_BATCH);
-                allowed = KeyClient.WRITE_TIME;
-            } else if (!anySucceeded && !quick) {
-                nextBytes = 1 + bytesOf(open) / 4;
-                allowed = late ? client.moreTimeThan(allowed) : allowed;
-            }
-        }
-
-        private void recordAll(List<Integer> open, ServerAnswer answer) {
             BatchResponse response = AnswerReader.batch(answer.http().bytes());
             List<BatchResponse.Result> lines = response == null ? null : response.results();
             Integer invalidLine = response == null ? null : response.line();
             if (answer.status() == 405) {
                 support = Support.SINGLE_REQUESTS;
             } else if (lines != null && lines.size() == open.size()) {
+                int settled = 0;
                 for (int i = 0; i < lines.size(); i++) {
-                    BatchResponse.Result line = lines.get(i);
-                    record(open.get(i), resultOf(answer.server(), line), line.status() != 503);
+                    boolean isFinal = lines.get(i).status() != 503;
+                    record(open.get(i), resultOf(answer.server(), lines.get(i)), isFinal);
+                    settled += isFinal ? 1 : 0;
                 }
+                if (settled == lines.size()) {
+                    return attempt.as(Attempt.Result.ANSWERED);
+                }
+                if (settled > 0) {
+                    return attempt.as(Attempt.Result.PARTLY_DONE);
+                }
+                return attempt.result() == Attempt.Result.LATE
+                        ? attempt
+                        : attempt.as(Attempt.Result.UNAVAILABLE);
             } else if (invalidLine != null && invalidLine >= 1 && invalidLine <= open.size()) {
-                // The single request gets the same refusal, without the line of the batch.
-                int invalid = open.get(invalidLine - 1);
-                if (invalidLine == 1) {
-                    sendSingly(List.of(invalid));
-                } else {
-                    post(open.subList(0, invalidLine - 1));
-                }
-            } else if (answer.status() == 413) {
-                maxBytes = Math.min(maxBytes, bytesOf(open) / 2);
+                // As a single request, it gets the same refusal without the line of the batch.
+                invalid = open.get(invalidLine - 1);
+            } else if (answer.status() == 413 || answer.status() == 408) {
+                return attempt.as(Attempt.Result.TOO_LARGE);
             } else {
                 LineResult all =
-                        answer.http().ok() ? unknown(answer.notANode()) : failureOf(answer);
+                        answer.ok()
+                                ? failed(true, answer.notANode())
+                                : failed(attempt.mayBeStored(), answer.refusal());
                 open.forEach(
-                        index -> record(index, all, !KeyClient.isUnavailable(answer.status())));
+                        index -> record(index, all, attempt.result() == Attempt.Result.ANSWERED));
             }
+            return attempt;
         }
 
         private byte[] encode(List<Integer> open) {
@@ -247,7 +243,9 @@ final class BatchSender {
         /** The client repeats each request itself, so each failure is final. */
         private void sendSingly(List<Integer> open) {
             try (OrderedExecutor<Single> singles =
-                    new OrderedExecutor<>(single -> record(single.index, single.result, true))) {
+                    new OrderedExecutor<>(
+                            client.runtime(),
+                            single -> record(single.index, single.result, true))) {
                 for (int index : open) {
                     KeyLine request = request(index);
                     Key key = Key.of(request.key());
@@ -272,7 +270,7 @@ final class BatchSender {
         try {
             answer = client.send(request, query);
         } catch (ClientException noAnswer) {
-            return unknown(noAnswer);
+            return failed(noAnswer.kind() == ClientException.Kind.INDETERMINATE, noAnswer);
         }
         if (answer.succeeded()) {
             RequestOutcome read =
@@ -283,19 +281,12 @@ final class BatchSender {
         boolean expiredMeanwhile = puts && request.aliveAt(client.nowMillis()).values().isEmpty();
         return expiredMeanwhile
                 ? new LineResult(RequestOutcome.EXPIRED, "", null)
-                : failureOf(answer);
+                : failed(answer.mayBeStored(), answer.refusal());
     }
 
-    private static LineResult unknown(ClientException failure) {
-        return new LineResult(RequestOutcome.INDETERMINATE, "", failure);
-    }
-
-    private static LineResult failureOf(ServerAnswer answer) {
-        boolean rejected = answer.status() < 500 || answer.isRejected();
+    private static LineResult failed(boolean mayBeStored, ClientException failure) {
         return new LineResult(
-                rejected ? RequestOutcome.REJECTED : RequestOutcome.INDETERMINATE,
-                answer.context(),
-                answer.refusal());
+                mayBeStored ? RequestOutcome.INDETERMINATE : RequestOutcome.REJECTED, "", failure);
     }
 
     private static LineResult resultOf(Server server, BatchResponse.Result line) {

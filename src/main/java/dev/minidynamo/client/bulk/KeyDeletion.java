@@ -37,6 +37,7 @@ public final class KeyDeletion {
     private final KeyLister lister;
     private final BatchSender sender;
     private long deleted;
+    private long perhapsDeleted;
     private long kept;
 
     public KeyDeletion(KeyClient client, KeyQuery query) {
@@ -76,7 +77,13 @@ public final class KeyDeletion {
                     });
         } catch (ClientException failure) {
             throw new ClientException(
-                    failure.kind(), failure.sentence() + " Keys deleted so far: " + deleted);
+                    failure.kind(),
+                    failure.sentence()
+                            + " Keys deleted so far: "
+                            + deleted
+                            + (perhapsDeleted == 0
+                                    ? ""
+                                    : ", and perhaps " + perhapsDeleted + " more"));
         }
         return new Result(deleted, kept);
     }
@@ -101,6 +108,7 @@ public final class KeyDeletion {
         }
         List<LineResult> results = sender.send(deletes);
         deleted += results.stream().filter(LineResult::succeeded).count();
+        perhapsDeleted = results.stream().filter(LineResult::mayTakeEffect).count();
         requireSuccess(results);
     }
 

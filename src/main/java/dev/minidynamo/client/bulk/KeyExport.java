@@ -37,7 +37,7 @@ public final class KeyExport {
                         output.accept(line);
                     }
                 };
-        try (OrderedExecutor<KeyLine> reads = new OrderedExecutor<>(unlessGone)) {
+        try (OrderedExecutor<KeyLine> reads = new OrderedExecutor<>(client.runtime(), unlessGone)) {
             new KeyLister(client, query.withValues())
                     .forEachPage(
                             prefix,

@@ -18,12 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -84,19 +78,16 @@ public final class KeyImport {
         }
     }
 
-    /** How long entries wait for more input, as from a slow pipe, before they are stored. */
-    private static final long MAX_WAIT_MILLIS = 500;
-
     private final KeyClient client;
     private final BatchSender sender;
     private final boolean onlyMissing;
     private final Consumer<Counts> progress;
     private final RepeatedKeys repeated;
-    private volatile Counts counts = Counts.NONE;
+    private Counts counts = Counts.NONE;
 
     /**
      * @param onlyMissing whether keys that exist keep their values
-     * @param progress is called after each part, on another thread
+     * @param progress is called after each part
      */
     public KeyImport(
             KeyClient client, KeyQuery query, boolean onlyMissing, Consumer<Counts> progress) {
@@ -120,103 +111,46 @@ public final class KeyImport {
      * @throws IOException if the file cannot be read; the entries that were read are stored
      */
     public Counts run(KeySource file) throws IOException {
-        // One thread stores, and the other looks for entries that wait.
-        ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
         try {
-            Reading reading = new Reading(threads);
-            var _ =
-                    threads.scheduleWithFixedDelay(
-                            reading::passIfIdle,
-                            MAX_WAIT_MILLIS,
-                            MAX_WAIT_MILLIS,
-                            TimeUnit.MILLISECONDS);
-            reading.readAll(file);
+            new PartReader(client.runtime(), file).forEachPart(this::storeInOrder);
             return counts;
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    /** Cuts the file into parts, and passes each to the thread that stores it. */
-    private final class Reading {
-
-        private final ExecutorService thread;
-        private Future<?> storing = CompletableFuture.completedFuture(null);
-        private List<Entry> part = new ArrayList<>();
-        private final Set<Key> keysToRead = new HashSet<>();
-        private long bytes;
-
-        Reading(ExecutorService thread) {
-            this.thread = thread;
-        }
-
-        void readAll(KeySource file) throws IOException {
-            try {
-                for (KeyLine line = file.next(); line != null; line = file.next()) {
-                    add(line, file.line());
-                }
-                finish();
-            } catch (InvalidInputException invalid) {
-                finish();
-                throw new ClientException(
-                        ClientException.Kind.INVALID,
-                        "stopped at line %d: %s %s"
-                                .formatted(
-                                        file.line(),
-                                        invalid.sentence(),
-                                        whatIsStored(null, List.of())),
-                        invalid);
-            } catch (IOException unreadable) {
-                finish();
-                throw unreadable;
-            }
-        }
-
-        private synchronized void add(KeyLine request, int line) {
-            boolean isRead = onlyMissing || sender.mayBeCart(request.key());
-            // The read for a repeated key has to find what the earlier entry has stored.
-            if (isRead && keysToRead.contains(Key.of(request.key()))) {
-                pass();
-            }
-            if (isRead) {
-                keysToRead.add(Key.of(request.key()));
-            }
-            part.add(new Entry(request, line, isRead));
-            bytes += request.bytes();
-            if (bytes > BatchSender.BYTES_PER_BATCH * 4L) {
-                finish(); // The memory may have no room for a second large value.
-            } else if (part.size() == BatchSender.LINES_PER_BATCH
-                    || bytes > BatchSender.BYTES_PER_BATCH) {
-                pass();
-            }
-        }
-
-        private void pass() {
-            OrderedExecutor.resultOf(storing);
-            List<Entry> full = part;
-            storing = thread.submit(() -> store(full));
-            part = new ArrayList<>();
-            keysToRead.clear();
-            bytes = 0;
-        }
-
-        synchronized void passIfIdle() {
-            if (!part.isEmpty() && storing.state() == Future.State.SUCCESS) {
-                pass();
-            }
-        }
-
-        private synchronized void finish() {
-            pass();
-            OrderedExecutor.resultOf(storing);
+        } catch (InvalidInputException invalid) {
+            throw new ClientException(
+                    ClientException.Kind.INVALID,
+                    "stopped at line %d: %s %s"
+                            .formatted(
+                                    file.line(), invalid.sentence(), whatIsStored(null, List.of())),
+                    invalid);
         }
     }
 
     // ---- storing one part
 
+    /**
+     * Splits a part where a key is read again, which has to find what its earlier entry has stored.
+     */
+    private void storeInOrder(List<PartReader.Numbered> entries) {
+        List<Entry> part = new ArrayList<>();
+        Set<Key> keysToRead = new HashSet<>();
+        for (PartReader.Numbered entry : entries) {
+            byte[] key = entry.request().key();
+            // The first question about carts also brings the cluster's time, which store needs.
+            boolean isRead = sender.mayBeCart(key) || onlyMissing;
+            if (isRead && !keysToRead.add(Key.of(key))) {
+                store(part);
+                part = new ArrayList<>();
+                keysToRead = new HashSet<>(Set.of(Key.of(key)));
+            }
+            part.add(new Entry(entry.request(), entry.line(), isRead));
+        }
+        if (!part.isEmpty()) {
+            store(part);
+        }
+    }
+
     private void store(List<Entry> part) {
         // Either time can be ahead. If both are behind, the nodes skip what has expired.
-        long nowMillis = Math.min(System.currentTimeMillis(), client.nowMillis());
+        long nowMillis = Math.min(client.runtime().wallMillis(), client.nowMillis());
         for (Entry entry : part) {
             entry.request = entry.request.aliveAt(nowMillis);
             entry.fate = entry.request.values().isEmpty() ? Fate.EXPIRED : Fate.NOT_STORED;

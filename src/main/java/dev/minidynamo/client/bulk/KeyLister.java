@@ -8,9 +8,7 @@ import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** Goes through the keys that begin with a prefix, in key order, page by page (P15). */
@@ -37,7 +35,7 @@ public final class KeyLister {
 
     /** Passes the keys of each page to {@code consumer}, on the calling thread. */
     public void forEachPage(byte[] prefix, Consumer<List<KeyPage.Entry>> consumer) {
-        ExecutorService reader = Executors.newSingleThreadExecutor();
+        Future<KeyPage> next = null;
         try {
             KeyPage page = page(prefix, "", FIRST_PAGE_KEYS);
             while (page.cursor() != null) {
@@ -47,19 +45,20 @@ public final class KeyLister {
                 int limit =
                         Math.clamp(
                                 10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);
-                FutureTask<KeyPage> next = new FutureTask<>(() -> page(prefix, cursor, limit));
-                if (page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum()
-                        <= MAX_BYTES_TO_READ_AHEAD) {
-                    reader.execute(next);
-                }
+                long bytes = page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum();
+                next =
+                        bytes <= MAX_BYTES_TO_READ_AHEAD
+                                ? client.runtime().start(() -> page(prefix, cursor, limit))
+                                : null;
                 consumer.accept(page.keys());
                 page = new KeyPage(List.of(), null); // frees the values
-                next.run(); // does nothing if it has begun
-                page = OrderedExecutor.resultOf(next);
+                page = next == null ? page(prefix, cursor, limit) : OrderedExecutor.resultOf(next);
             }
             consumer.accept(page.keys());
         } finally {
-            reader.shutdownNow();
+            if (next != null) {
+                next.cancel(true);
+            }
         }
     }
 

@@ -1,14 +1,13 @@
 package dev.minidynamo.client.bulk;
 
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.ClientRuntime;
 import dev.minidynamo.store.model.Key;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
@@ -20,25 +19,26 @@ import java.util.function.Consumer;
 final class OrderedExecutor<T> implements AutoCloseable {
 
     /** Enough concurrent requests to share the syncs of a node, without overloading it. */
-    private static final int THREADS = 16;
+    private static final int MAX_REQUESTS = 16;
 
     /** Each value is copied several times on its way, and the heap may have 96 MiB. */
     private static final long MAX_BYTES = 4 << 20;
 
     private record Pending<T>(Future<T> result, long bytes) {}
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final ClientRuntime runtime;
     private final SequencedMap<Key, Pending<T>> pending = new LinkedHashMap<>();
     private final Consumer<T> consumer;
     private long pendingBytes;
 
-    OrderedExecutor(Consumer<T> consumer) {
+    OrderedExecutor(ClientRuntime runtime, Consumer<T> consumer) {
+        this.runtime = runtime;
         this.consumer = consumer;
     }
 
     /** Waits until earlier work for a key has ended, and until there is room for a value. */
     void makeRoom(Key key, long bytes) {
-        while (pending.size() == 2 * THREADS
+        while (pending.size() == MAX_REQUESTS
                 || pending.containsKey(key)
                 || (!pending.isEmpty() && pendingBytes + bytes > MAX_BYTES)) {
             consumeFirst();
@@ -48,7 +48,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
     /** Starts the work for a key, once there is {@linkplain #makeRoom room}. */
     void submit(Key key, long bytes, Callable<T> work) {
         makeRoom(key, bytes);
-        pending.put(key, new Pending<>(threads.submit(work), bytes));
+        pending.put(key, new Pending<>(runtime.start(work), bytes));
         pendingBytes += bytes;
     }
 
@@ -60,9 +60,9 @@ final class OrderedExecutor<T> implements AutoCloseable {
     }
 
     private void consumeFirst() {
-        Pending<T> first = pending.pollFirstEntry().getValue();
-        pendingBytes -= first.bytes;
-        consumer.accept(resultOf(first.result));
+        T result = resultOf(pending.firstEntry().getValue().result);
+        pendingBytes -= pending.pollFirstEntry().getValue().bytes;
+        consumer.accept(result);
     }
 
     /** Waits for work on another thread, and throws what it has thrown. */
@@ -72,15 +72,21 @@ final class OrderedExecutor<T> implements AutoCloseable {
         } catch (InterruptedException e) {
             throw ClientException.interrupted();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException refused) {
-                throw refused;
-            }
-            throw new IllegalStateException(e.getCause());
+            throw causeOf(e);
         }
+    }
+
+    static RuntimeException causeOf(ExecutionException failure) {
+        if (failure.getCause() instanceof Error error) {
+            throw error;
+        }
+        return failure.getCause() instanceof RuntimeException cause
+                ? cause
+                : new IllegalStateException(failure.getCause());
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        pending.values().forEach(work -> work.result.cancel(true));
     }
 }

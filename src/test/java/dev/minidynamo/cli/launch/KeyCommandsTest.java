@@ -1,9 +1,12 @@
 package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.protocol.Reply;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,19 +16,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.json.JsonMapper;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -119,6 +129,65 @@ class KeyCommandsTest extends CommandLineFixture {
                 .contains("no node answered");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "--key=key"})
+    void aPipeIsStoredAndAFailureIsReportedWhileItIsOpen(String word) throws Exception {
+        try (PipedOutputStream producer = new PipedOutputStream()) {
+            System.setIn(new PipedInputStream(producer));
+            FutureTask<Integer> command = new FutureTask<>(() -> atNode("import", word));
+            new Thread(command).start();
+            producer.write(
+                    (LINE + LINE.replace("\"a\"", "\"b\"")).getBytes(StandardCharsets.UTF_8));
+            producer.flush();
+            await().atMost(Duration.ofMinutes(1)).until(() -> node.replica.cells.size() == 2);
+
+            node.replica.override = _ -> new Reply.Refused(Reply.Reason.DISK_FULL, "planted");
+            producer.write(LINE.getBytes(StandardCharsets.UTF_8));
+            producer.flush();
+            assertThat(command.get(1, TimeUnit.MINUTES)).isEqualTo(1);
+            assertThat(err.toString()).contains("stopped at line 3", "507");
+        } finally {
+            node.replica.override = _ -> null;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 500_000})
+    void aTableFromAPipeIsCheckedAndThenStoredWhateverItsSize(int bytes) {
+        String cell = "x".repeat(bytes);
+        String table = "id,text\na,b\n1,%s\n2,%s\n3,%s\n".formatted(cell, cell, cell);
+        System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
+        assertThat(atNode("import", "--key=id")).as("%s", err).isZero();
+        assertThat(printedBy("get", "3")).isEqualTo("{\"id\":\"3\",\"text\":\"" + cell + "\"}");
+    }
+
+    @Test
+    void onlyALongPipeThatIsCheckedFirstNeedsATemporaryFolder() {
+        String cell = "x".repeat(500_000);
+        String records = "{\"id\":0}\n" + ("{\"id\":1,\"text\":\"" + cell + "\"}\n").repeat(3);
+        String table = "id,text\na,b\n" + ("1," + cell + "\n").repeat(3);
+        String usual = System.setProperty("java.io.tmpdir", folder + "/absent");
+        try {
+            System.setIn(new ByteArrayInputStream(records.getBytes(StandardCharsets.UTF_8)));
+            assertThat(atNode("import", "--key=id")).as("%s", err).isZero();
+            System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
+            assertThat(atNode("import", "--key=id")).isEqualTo(1);
+            assertThat(err.toString()).contains("cannot be kept in the temporary folder");
+        } finally {
+            System.setProperty("java.io.tmpdir", usual);
+        }
+    }
+
+    @Test
+    void aWriteWithoutAnAnswerIsIndeterminate() throws IOException {
+        try (KeyValueStub proxy = new KeyValueStub(n -> n == 1 ? 0 : 504)) {
+            proxy.answerWith("<html>");
+            assertThat(run("put", "--json", "--url=" + proxy.uri(), "a", "1")).isEqualTo(3);
+        }
+        assertThat(JsonMapper.shared().readTree(out.toString()).at("/problem/outcome").asString())
+                .isEqualTo("indeterminate");
+    }
+
     @Test
     void anExportIsGzippedIfItsNameSaysSo() throws IOException {
         store("a");
@@ -130,9 +199,19 @@ class KeyCommandsTest extends CommandLineFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"user/", "keys.zip", "keys.tar.gz"})
-    void anExportRefusesANameThatWouldMislead(String name) {
-        assertThat(atNode("export", folder + "/" + name)).isEqualTo(2);
+    @CsvSource({"keys.tar, plain", "keys.zip, plain", "keys.tar.gz, gzipped"})
+    void anExportWithTheNameOfAnArchiveSaysWhatItIs(String name, String kind) throws IOException {
+        store("a");
+        assertThat(atNode("export", folder + "/" + name)).isZero();
+        assertThat(err.toString()).contains(name + " is " + kind + " text with lines of JSON");
+        forget();
+        assertThat(atNode("import", folder + "/" + name)).isZero();
+        assertThat(printedBy("get", "a")).isEqualTo("1");
+    }
+
+    @Test
+    void anExportRefusesTheNameOfAFolder() {
+        assertThat(atNode("export", folder + "/user/")).isEqualTo(2);
         assertThat(folder).isEmptyDirectory();
     }
 

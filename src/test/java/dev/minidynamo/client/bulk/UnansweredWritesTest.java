@@ -14,11 +14,9 @@ import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.RawHttp;
-import dev.minidynamo.store.coordinator.CoordinatorOptions;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,14 +30,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What the client does if a proxy stands between it and a node, and writes get no answer. */
+/**
+ * The client with real sockets and a real node behind a proxy. {@link ClientTimingTest} has the
+ * cases that take time.
+ */
 class UnansweredWritesTest {
-
-    private static final long DRIFT = CoordinatorOptions.MAX_DRIFT_MILLIS;
 
     private TestNode node;
     private UnreliableProxy proxy;
@@ -86,32 +84,29 @@ class UnansweredWritesTest {
         return RawHttp.send(node.port(), "GET", "/kv/" + key, "", new byte[0]).text();
     }
 
-    @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {-1, 502, 503, 504})
-    void aWriteIsRepeatedOnlyWhenItsFirstAttemptCanNoLongerWin(int status) throws IOException {
-        proxy.instead = _ -> status;
-        KeyClient client = client(proxy.server(), direct());
-        assertThat(put(client, "old").server()).isEqualTo(direct());
-        UnreliableProxy.Write first = proxy.writes.getFirst();
-        assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(first.deadline() + DRIFT);
-        put(client, "new");
-        assertThat(proxy.deliver(first).text()).contains("rejected");
-        assertThat(valueOf("a")).isEqualTo("new");
-        assertThat(client.warning()).isEmpty();
-    }
-
-    @Tag("slow")
-    @Test
-    void aBatchIsRepeatedOnlyWhenItsFirstAttemptCanNoLongerWin() throws IOException {
-        proxy.instead = _ -> proxy.writes.size() == 1 ? 504 : 0;
+    @ValueSource(ints = {0, -1, 405})
+    void aNodeRejectsEachKindOfWriteThatArrivesAgainLater(int answerToOptions) throws IOException {
+        proxy.insteadOfOptions = answerToOptions;
         KeyClient client = client(proxy.server());
-        assertThat(store(client, 8, "old")).isEqualTo(8);
-        assertThat(proxy.writes.get(1).arrivedMillis())
-                .isGreaterThanOrEqualTo(proxy.writes.getFirst().deadline() + DRIFT);
-        store(client, 8, "new");
-        assertThat(proxy.deliver(proxy.writes.getFirst()).status()).isEqualTo(503);
-        assertThat(valueOf("k0")).isEqualTo("new");
+        assertThat(put(client, "old").ok()).isTrue();
+        assertThat(client.send(KeyLine.delete(new byte[] {'a'}), KeyQuery.NONE).ok()).isTrue();
+        assertThat(store(client, 2, "old")).isEqualTo(2);
+        assertThat(
+                        new KeyDeletion(client, KeyQuery.NONE)
+                                .delete(new byte[] {'k'}, _ -> true, _ -> {})
+                                .deleted())
+                .isEqualTo(2);
+        node.setClockForward(Duration.ofMinutes(2));
+
+        proxy.writes.removeIf(
+                write -> new String(write.body(), StandardCharsets.UTF_8).contains("\"get\""));
+        assertThat(proxy.writes)
+                .extracting(UnreliableProxy.Write::method)
+                .containsSubsequence("PUT", "DELETE", "POST", "POST");
+        for (UnreliableProxy.Write write : proxy.writes) {
+            assertThat(proxy.deliver(write).text()).contains("rejected", "deadline");
+        }
     }
 
     @Test
@@ -152,20 +147,6 @@ class UnansweredWritesTest {
         assertThat(store(client(proxy.server()), 3, "я".repeat(300))).isEqualTo(3);
         assertThatThrownBy(() -> store(client(proxy.server()), 3, "я".repeat(600)))
                 .hasMessageContainingAll("stopped at line 1", "413");
-    }
-
-    /** The line carries 8 KB a second, so the whole file would take four seconds. */
-    @Tag("slow")
-    @Test
-    void anImportOverASlowLineSendsLessAtATime() throws IOException {
-        proxy.instead =
-                write -> {
-                    LockSupport.parkNanos(write.body().length * 125_000L);
-                    return 0;
-                };
-        assertThat(store(client(proxy.server()), 32, "x".repeat(1_000))).isEqualTo(32);
-        assertThat(proxy.writes.get(1).body().length)
-                .isLessThan(proxy.writes.getFirst().body().length / 2);
     }
 
     @Test

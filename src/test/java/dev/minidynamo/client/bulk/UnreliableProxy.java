@@ -15,17 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.ToIntFunction;
 
-/** A proxy before one node, which a test can make slow, silent, strict about sizes, or older. */
+/** A proxy before one node, which a test can make silent, strict about sizes, or older. */
 final class UnreliableProxy implements AutoCloseable {
 
-    /** A write or a batch as it has arrived; the deadline is null if it had none. */
-    record Write(
-            String method,
-            String target,
-            String headers,
-            byte[] body,
-            Long deadline,
-            long arrivedMillis) {}
+    /** A write or a batch as it has arrived. */
+    record Write(String method, String target, String headers, byte[] body) {}
 
     final List<Write> writes = new CopyOnWriteArrayList<>();
 
@@ -34,6 +28,9 @@ final class UnreliableProxy implements AutoCloseable {
      * it on.
      */
     volatile ToIntFunction<Write> instead = _ -> 0;
+
+    /** The same for OPTIONS. */
+    volatile int insteadOfOptions;
 
     /** Whether the node's answers lose the time, as those of an older release. */
     volatile boolean older;
@@ -66,14 +63,15 @@ final class UnreliableProxy implements AutoCloseable {
                             exchange.getRequestMethod(),
                             exchange.getRequestURI().toString(),
                             deadline == null ? "" : KeyHeaders.DEADLINE + ": " + deadline + "\r\n",
-                            exchange.getRequestBody().readAllBytes(),
-                            deadline == null ? null : Long.valueOf(deadline),
-                            System.currentTimeMillis());
+                            exchange.getRequestBody().readAllBytes());
             boolean isWrite = !List.of("GET", "OPTIONS").contains(request.method);
             if (isWrite) {
                 writes.add(request);
             }
-            int status = isWrite ? instead.applyAsInt(request) : 0;
+            int status =
+                    isWrite
+                            ? instead.applyAsInt(request)
+                            : request.method.equals("OPTIONS") ? insteadOfOptions : 0;
             if (status > 0) {
                 exchange.sendResponseHeaders(status, -1);
             } else if (status == 0) {

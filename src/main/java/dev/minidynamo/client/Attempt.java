@@ -1,0 +1,62 @@
+package dev.minidynamo.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has become of one request or batch at one server.
+ *
+ * @param answer null if there is none
+ * @param problem why there is no answer
+ */
+public record Attempt(Result result, @Nullable ServerAnswer answer, String problem, Timing timing) {
+
+    public enum Result {
+        /** A node has carried it out, or has refused it for good. */
+        ANSWERED,
+        /** A node has carried out only some lines of the batch. */
+        PARTLY_DONE,
+        /** It has reached a node too late. */
+        LATE,
+        /** A server has refused the size of the batch, or the time of its upload. */
+        TOO_LARGE,
+        /** The cluster cannot carry it out now. */
+        UNAVAILABLE,
+        /** A write or batch may have reached a node, but at most a proxy has answered. */
+        UNANSWERED,
+        /** No node has answered, and nothing can have been written. */
+        UNREACHABLE
+    }
+
+    /**
+     * @param bytes the size of the keys and values
+     * @param allowedMillis the time from the start to the deadline
+     * @param openMillis for how much longer it can win against a later write, if it is unanswered
+     */
+    record Timing(long bytes, long allowedMillis, long tookMillis, long openMillis) {
+
+        /** For a single read, and for a write that was not sent. */
+        static final Timing NONE = new Timing(0, 0, 0, 0);
+    }
+
+    static Attempt of(ServerAnswer answer, Timing timing) {
+        return new Attempt(
+                KeyClient.isUnavailable(answer.status()) ? Result.UNAVAILABLE : Result.ANSWERED,
+                answer,
+                "",
+                timing);
+    }
+
+    static Attempt unreachable(String problem) {
+        return new Attempt(Result.UNREACHABLE, null, problem, Timing.NONE);
+    }
+
+    public Attempt as(Result other) {
+        return new Attempt(other, answer, problem, timing);
+    }
+
+    /** Whether a write can have been stored even if this attempt has failed (P2). */
+    public boolean mayBeStored() {
+        return result == Result.UNANSWERED
+                || (!timing.equals(Timing.NONE) && answer != null && answer.mayBeStored());
+    }
+}

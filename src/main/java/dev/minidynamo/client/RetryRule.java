@@ -1,0 +1,88 @@
+package dev.minidynamo.client;
+
+/**
+ * Decides what follows an attempt, for single requests, lists and batches alike.
+ *
+ * <p>A round asks one server after the other, until a node answers. If none does, or the cluster is
+ * unavailable, the round has failed. An attempt that only lacked time, or was too large, is
+ * repeated without counting.
+ */
+record RetryRule(int servers, int maxRounds, long timeoutMillis) {
+
+    /** Gives an overloaded or starting node time to recover. */
+    private static final long ROUND_DELAY_MILLIS = 1_000;
+
+    enum Verdict {
+        DONE,
+        REPEAT,
+        GIVE_UP
+    }
+
+    /**
+     * @param servers those that have not answered in the current round
+     */
+    record Failures(int rounds, int servers) {
+
+        static final Failures NONE = new Failures(0, 0);
+    }
+
+    /**
+     * @param waitMillis also applies before giving up, so that no attempt wins afterwards (P6)
+     * @param link has the size and the time for the next attempt
+     */
+    record Decision(
+            Verdict verdict,
+            boolean changesServer,
+            long waitMillis,
+            LinkEstimate link,
+            Failures failures) {}
+
+    Decision decide(Attempt attempt, Failures failures, LinkEstimate before) {
+        Attempt.Timing timing = attempt.timing();
+        LinkEstimate link = before.after(attempt, timeoutMillis);
+        long nextAllowed = link.allowedMillis(timing.bytes());
+        boolean getsMoreTime = nextAllowed > timing.allowedMillis();
+        boolean wasCutShort =
+                timing.tookMillis() >= Math.min(timing.allowedMillis(), timeoutMillis)
+                        && timing.tookMillis() < nextAllowed;
+        return switch (attempt.result()) {
+            case ANSWERED -> new Decision(Verdict.DONE, false, 0, link, Failures.NONE);
+            case PARTLY_DONE -> new Decision(Verdict.REPEAT, true, 0, link, Failures.NONE);
+            case TOO_LARGE -> new Decision(Verdict.REPEAT, false, 0, link, failures);
+            case LATE ->
+                    getsMoreTime
+                            ? new Decision(Verdict.REPEAT, false, 0, link, failures)
+                            : nextRound(0, link, failures);
+            case UNAVAILABLE -> nextRound(0, link, failures);
+            case UNANSWERED ->
+                    wasCutShort && getsMoreTime
+                            ? new Decision(
+                                    Verdict.REPEAT,
+                                    true,
+                                    timing.openMillis(),
+                                    link,
+                                    new Failures(failures.rounds, 0))
+                            : nextServer(timing.openMillis(), link, failures);
+            case UNREACHABLE -> nextServer(0, link, failures);
+        };
+    }
+
+    private Decision nextServer(long waitMillis, LinkEstimate link, Failures before) {
+        Failures failures = new Failures(before.rounds, before.servers + 1);
+        return failures.servers < servers
+                ? new Decision(Verdict.REPEAT, true, waitMillis, link, failures)
+                : nextRound(waitMillis, link, before);
+    }
+
+    private Decision nextRound(long waitMillis, LinkEstimate link, Failures before) {
+        Failures failures = new Failures(before.rounds + 1, 0);
+        return failures.rounds < maxRounds
+                ? new Decision(
+                        Verdict.REPEAT,
+                        true,
+                        Math.max(waitMillis, ROUND_DELAY_MILLIS),
+                        link,
+                        failures)
+                : new Decision(Verdict.GIVE_UP, true, waitMillis, link, failures);
+    }
+}
