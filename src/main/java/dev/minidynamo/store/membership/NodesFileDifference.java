@@ -65,7 +65,7 @@ public final class NodesFileDifference {
         return contrast(
                         String.join(", ", ofFile),
                         String.join(", ", differingFields(cluster, file)))
-                + " The cluster keeps its values, because a node has joined or left it. To change"
+                + " The cluster keeps its settings, because a node has joined or left it. To change"
                 + " them, export the keys, start all nodes with this file and empty data folders,"
                 + " and import the keys.";
     }
