@@ -64,6 +64,9 @@ public class NodeConfiguration {
      */
     private static final long BASE_HEAP_BYTES = 32 << 20;
 
+    /** Room for some minutes of writes, during which dead entries are removed. */
+    private static final long MIN_FREE_DISK_BYTES = 256 << 20;
+
     private final Settings settings;
     private final ClusterConfig cluster;
     private final NodeId self;
@@ -181,7 +184,10 @@ public class NodeConfiguration {
 
         StoreOptions defaults = StoreOptions.defaults(cluster.cluster(), self);
         LogOptions log = defaults.log().withSync(settings.sync()).withMaxQueueBytes(queuedBytes);
-        StoreOptions store = defaults.withLog(log).withIndexBytes(indexBytes);
+        StoreOptions store =
+                defaults.withLog(log)
+                        .withIndexBytes(indexBytes)
+                        .withMinFreeDiskBytes(MIN_FREE_DISK_BYTES);
         Duration snapshotInterval = settings.snapInterval();
         return new NodeOptions(
                 self,

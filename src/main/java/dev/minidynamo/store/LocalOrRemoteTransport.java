@@ -3,6 +3,7 @@ package dev.minidynamo.store;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -16,7 +17,9 @@ import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.PurgeHorizon;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -44,6 +47,9 @@ public final class LocalOrRemoteTransport implements Transport {
     private final Transport remote;
 
     private final Ring ring;
+
+    /** The number of unanswered reads and read repairs, by key. */
+    private final Map<Key, Integer> readsUnderWay = new HashMap<>();
 
     /**
      * The parts that the transport calls. They need the transport themselves, so they are set after
@@ -137,6 +143,7 @@ public final class LocalOrRemoteTransport implements Transport {
         void answer(Reply reply) {
             if (!answered) {
                 answered = true;
+                countRead(request, -1);
                 timer.cancel();
                 scheduler.attempt(() -> onReply.accept(reply));
             }
@@ -151,6 +158,7 @@ public final class LocalOrRemoteTransport implements Transport {
             long timeoutMillis,
             Consumer<Reply> onReply) {
         Call call = new Call(to, request, priority, timeoutMillis, onReply);
+        countRead(request, 1);
         if (to.equals(self)) {
             scheduler.execute(() -> handleLocally(call));
         } else if (isRefused(to, request)) {
@@ -158,6 +166,31 @@ public final class LocalOrRemoteTransport implements Transport {
         } else {
             sendRemotely(call, timeoutMillis);
         }
+    }
+
+    private void countRead(Request request, int sign) {
+        Key key =
+                switch (request) {
+                    case Request.Read read -> read.key();
+                    case Request.Write write when write.cause() == Request.Cause.READ_REPAIR ->
+                            write.key();
+                    default -> null;
+                };
+        if (key != null) {
+            readsUnderWay.merge(key, sign, (a, b) -> a + b == 0 ? null : a + b);
+        }
+    }
+
+    /**
+     * Whether a read of this node may still write a value of the key back. The key's tombstone has
+     * to stay meanwhile, however old it is (P7).
+     *
+     * <p>Example: n3 has missed a delete, and answers a read with the old value. Then it gets the
+     * tombstone, which is removed at once. A late answer of n1 would now lack the key, and the read
+     * would repair n1 with the old value.
+     */
+    boolean isReadingOrRepairing(Key key) {
+        return readsUnderWay.containsKey(key);
     }
 
     private void handleLocally(Call call) {

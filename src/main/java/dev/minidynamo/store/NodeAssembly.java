@@ -115,7 +115,7 @@ public class NodeAssembly {
                         store,
                         failureDetector,
                         environment.hintWorker(),
-                        options.antiEntropy().graceMillis());
+                        options.antiEntropy().leastAgeMillis());
         HintManager hints =
                 new HintManager(
                         ring,
@@ -276,7 +276,9 @@ public class NodeAssembly {
                         self,
                         ring,
                         store,
-                        hints::holdsOlderThan,
+                        (key, delete) ->
+                                hints.holdsOlderThan(key, delete)
+                                        || transport.isReadingOrRepairing(key),
                         transport,
                         failureDetector,
                         scheduler,

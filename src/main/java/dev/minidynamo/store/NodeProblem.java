@@ -17,6 +17,12 @@ public record NodeProblem(String subject, String text) {
     /** The subject if a change of the ring that needs no command is refused again and again. */
     public static final String RING_CHANGE = "ring change";
 
+    /** The subject if the memory for keys is full or nearly full. */
+    public static final String MEMORY = "memory";
+
+    /** The subject if the disk is full. */
+    public static final String DISK_SPACE = "disk space";
+
     /** The subject if a write to the disk does not end. */
     public static final String DISK_HANGS = "disk speed";
 }

@@ -13,6 +13,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ public final class NodeProblemMonitor {
     private final FailureDetector failureDetector;
     private final TimestampGuard timestampGuard;
     private final RingChangeCoordinator ringChanges;
+    private final TombstoneReaper reaper;
     private final Clock clock;
 
     private final List<Consumer<NodeProblem>> beginListeners = new ArrayList<>();
@@ -67,6 +69,7 @@ public final class NodeProblemMonitor {
             FailureDetector failureDetector,
             TimestampGuard timestampGuard,
             RingChangeCoordinator ringChanges,
+            TombstoneReaper reaper,
             Clock clock) {
         this.self = self;
         this.ring = ring;
@@ -76,6 +79,7 @@ public final class NodeProblemMonitor {
         this.failureDetector = failureDetector;
         this.timestampGuard = timestampGuard;
         this.ringChanges = ringChanges;
+        this.reaper = reaper;
         this.clock = clock;
     }
 
@@ -116,11 +120,18 @@ public final class NodeProblemMonitor {
 
     private void checkStorage(StoreStatus storage) {
         if (storage.isMemoryShort()) {
-            add("memory", 0, "The memory for keys is nearly full; increase the setting heap.");
+            String state = storage.refusesNewKeys() ? "full" : "nearly full";
+            add(
+                    NodeProblem.MEMORY,
+                    0,
+                    "The memory for keys is " + state + reaper.advice().forMemory() + ".");
         }
         String snapshot = store.snapshotFailure();
         if (storage.log().spaceShort()) {
-            add("disk space", 0, "The disk is full, so writes are refused.");
+            add(
+                    NodeProblem.DISK_SPACE,
+                    0,
+                    "The disk is full, so writes are refused" + reaper.advice().forDisk() + ".");
         } else if (!snapshot.isEmpty()) {
             add("snapshot", LONG_MILLIS, "The snapshot of the index fails (" + snapshot + ").");
         }

@@ -16,6 +16,8 @@ import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.IndexMemoryBudget;
+import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 
 import java.util.function.Consumer;
@@ -72,9 +74,21 @@ final class NodeRequestHandler implements RequestHandler {
                 reply ->
                         onReply.accept(
                                 ring.fingerprint() == before
-                                        ? reply
+                                        ? withAdvice(reply)
                                         : LocalOrRemoteTransport.RING_CHANGED);
         carryOut(from, request, request.isAboutTheRing() ? onReply : onTheSameRing);
+    }
+
+    /** Completes a refusal for lack of space, which the client gets in its 507. */
+    private Reply withAdvice(Reply reply) {
+        if (reply instanceof Reply.Refused(Reply.Reason reason, String detail)
+                && reason == Reply.Reason.DISK_FULL) {
+            SpaceAdvice advice = reaper.advice();
+            boolean memory = reply.equals(IndexMemoryBudget.FULL);
+            return new Reply.Refused(
+                    reason, detail + (memory ? advice.forMemory() : advice.forDisk()));
+        }
+        return reply;
     }
 
     private void carryOut(NodeId from, Request request, Consumer<Reply> onReply) {

@@ -233,6 +233,7 @@ public final class TimestampGuard implements VersionSource {
                     writing = false;
                     bound = next;
                 };
-        store.persistClock(next, clock.wallMillis(), written);
+        long aliveMillis = Math.max(clock.wallMillis(), store.horizon().minAliveMillis());
+        store.persistClock(next, aliveMillis, written);
     }
 }

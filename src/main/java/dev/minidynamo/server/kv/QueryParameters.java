@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class QueryParameters {
 
     /** An operation holds one of the node's limited permits until it ends. */
-    private static final int MAX_TIMEOUT_MILLIS = 60_000;
+    private static final int MAX_TIMEOUT_MILLIS = CoordinatorOptions.MAX_TIMEOUT_MILLIS;
 
     /** The parameters of all requests for {@code /kv}. */
     private static final List<String> ALL =

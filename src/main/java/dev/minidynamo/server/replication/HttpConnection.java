@@ -1,5 +1,6 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.Horizon;
 
 import org.eclipse.jetty.http.HttpException;
@@ -34,8 +35,9 @@ import javax.net.ssl.SSLSocket;
  */
 public final class HttpConnection implements AutoCloseable {
 
-    /** An answer; {@code horizon} is the value of its {@link HorizonHeader}, or null. */
-    public record Response(int status, byte[] body, @Nullable String horizon) {}
+    /** An answer, with its {@link HorizonHeader} and {@link DeadEntryCostHeader} if it has them. */
+    public record Response(
+            int status, byte[] body, @Nullable String horizon, @Nullable String deadEntryCost) {}
 
     /** Shorter than an operation, so that a fallback can still be asked. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -140,13 +142,17 @@ public final class HttpConnection implements AutoCloseable {
      * Sends a POST and reads the answer. {@code head} is the request line and the headers that
      * never change, each with its line end.
      */
-    Response post(byte[] head, @Nullable Horizon horizon, byte[] body) throws IOException {
-        String horizonLine =
+    Response post(byte[] head, BatchHeader header, byte[] body) throws IOException {
+        Horizon horizon = header.horizon();
+        String lines =
                 horizon == null
                         ? ""
-                        : HorizonHeader.NAME + ": " + HorizonHeader.format(horizon) + "\r\n";
+                        : line(HorizonHeader.NAME, HorizonHeader.format(horizon))
+                                + line(
+                                        DeadEntryCostHeader.NAME,
+                                        DeadEntryCostHeader.format(header.deadEntryCost()));
         byte[] rest =
-                (horizonLine + "Content-Length: " + body.length + "\r\n\r\n")
+                (lines + "Content-Length: " + body.length + "\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII);
         return exchange(
                 ByteBuffer.allocate(head.length + rest.length + body.length)
@@ -179,7 +185,12 @@ public final class HttpConnection implements AutoCloseable {
             }
         } while (reader.status < 200 || !reader.complete);
         reusable = reader.keepAlive && !read.hasRemaining();
-        return new Response(reader.status, reader.bodyBytes(), reader.horizon);
+        return new Response(
+                reader.status, reader.bodyBytes(), reader.horizon, reader.deadEntryCost);
+    }
+
+    private static String line(String name, String value) {
+        return name + ": " + value + "\r\n";
     }
 
     /** The part of an answer that has been read. */
@@ -192,6 +203,7 @@ public final class HttpConnection implements AutoCloseable {
         private int length;
         private boolean complete = true;
         private @Nullable String horizon;
+        private @Nullable String deadEntryCost;
         private @Nullable String problem;
 
         void begin() {
@@ -199,6 +211,7 @@ public final class HttpConnection implements AutoCloseable {
             expectedBytes = MAX_RESPONSE_BYTES;
             length = 0;
             horizon = null;
+            deadEntryCost = null;
             complete = false;
         }
 
@@ -217,6 +230,8 @@ public final class HttpConnection implements AutoCloseable {
                 expectedBytes = (int) Math.min(expectedBytes, field.getLongValue());
             } else if (field.is(HorizonHeader.NAME)) {
                 horizon = field.getValue();
+            } else if (field.is(DeadEntryCostHeader.NAME)) {
+                deadEntryCost = field.getValue();
             }
         }
 

@@ -99,7 +99,7 @@ final class PeerConnection {
             List<RequestBatch.Item> items =
                     requests.stream().map(request -> request.toBatchItem(now)).toList();
             byte[] body = BatchCodec.encode(new RequestBatch(header, items));
-            HttpConnection.Response response = current.post(head, header.horizon(), body);
+            HttpConnection.Response response = current.post(head, header, body);
             lastUseNanos = System.nanoTime();
             if (!current.reusable()) {
                 disconnect();
@@ -176,7 +176,10 @@ final class PeerConnection {
             }
             answer =
                     new BatchAnswer.Replies(
-                            from.withHorizon(HorizonHeader.parse(response.horizon())), replies);
+                            from.with(
+                                    HorizonHeader.parse(response.horizon()),
+                                    DeadEntryCostHeader.parse(response.deadEntryCost())),
+                            replies);
         }
         return new Result.Answered(answer, sentBytes, response.body().length);
     }

@@ -11,6 +11,7 @@ import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
+import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.MalformedMessageException;
@@ -105,12 +106,14 @@ public final class ReplicationController {
         String process =
                 Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS_HEADER), "");
         Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
+        DeadEntryCost cost =
+                DeadEntryCostHeader.parse(request.headers().get(DeadEntryCostHeader.NAME));
         ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
             collector =
                     new ReplyCollector(
-                            new RequestBatch(batch.header().withHorizon(horizon), batch.items()),
+                            new RequestBatch(batch.header().with(horizon, cost), batch.items()),
                             process,
                             respond);
         } catch (MalformedMessageException e) {
@@ -224,6 +227,9 @@ public final class ReplicationController {
             if (answer instanceof BatchAnswer.Replies(BatchHeader header, var _)
                     && header.horizon() != null) {
                 response.header(HorizonHeader.NAME, HorizonHeader.format(header.horizon()));
+                response.header(
+                        DeadEntryCostHeader.NAME,
+                        DeadEntryCostHeader.format(header.deadEntryCost()));
             }
             respond.accept(response);
         }

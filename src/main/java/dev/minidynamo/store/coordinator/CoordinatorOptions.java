@@ -35,8 +35,11 @@ public record CoordinatorOptions(
     /** A write to healthy replicas is complete long before this. */
     private static final long YOUNG_MILLIS = 1_000;
 
-    /** A client waits for at most a minute. After that, hints and repairs may take another one. */
-    private static final long MAX_OPERATION_MILLIS = 120_000;
+    /** The longest time for which a client can wait for its answer. */
+    public static final int MAX_TIMEOUT_MILLIS = 60_000;
+
+    /** After the answer to the client, hints and repairs may take another timeout. */
+    public static final long MAX_OPERATION_MILLIS = 2L * MAX_TIMEOUT_MILLIS;
 
     /** Returns the default limits. */
     public static CoordinatorOptions of(long maxInFlightBytes) {

@@ -7,8 +7,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
  *
  * @param maxBytesPerTarget the maximum size of all hints. Further hints are refused and counted
  * @param maxHintsPerTarget the maximum number of hints. Each takes about 80 bytes of memory
- * @param maxAgeMillis the maximum age of a write whose hint is delivered. It must be shorter than
- *     the grace period of tombstones
+ * @param maxAgeMillis the maximum age of a write whose hint is delivered
  * @param sync when hints are synced to disk, and so count as stored
  */
 public record HintOptions(

@@ -20,7 +20,7 @@ public final class WalStoreReplica implements LocalReplica {
     private final WalStore store;
     private final FailureDetector failureDetector;
     private final DiskWorker hintWorker;
-    private final long graceMillis;
+    private final long leastAgeMillis;
 
     public WalStoreReplica(
             NodeId self,
@@ -28,13 +28,13 @@ public final class WalStoreReplica implements LocalReplica {
             WalStore store,
             FailureDetector failureDetector,
             DiskWorker hintWorker,
-            long graceMillis) {
+            long leastAgeMillis) {
         this.self = self;
         this.ring = ring;
         this.store = store;
         this.failureDetector = failureDetector;
         this.hintWorker = hintWorker;
-        this.graceMillis = graceMillis;
+        this.leastAgeMillis = leastAgeMillis;
     }
 
     @Override
@@ -59,7 +59,8 @@ public final class WalStoreReplica implements LocalReplica {
 
     @Override
     public boolean mayBeReaped(Version version) {
-        return !mayAnswer() && version.wallMillis() < failureDetector.clusterMillis() - graceMillis;
+        return !mayAnswer()
+                && version.wallMillis() < failureDetector.clusterMillis() - leastAgeMillis;
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.minidynamo.store.merkle;
 
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
+
 /**
  * The settings of anti-entropy and of the removal of tombstones.
  *
@@ -12,9 +15,10 @@ package dev.minidynamo.store.merkle;
  *     not slowed down
  * @param youngMillis how old a difference must be before it is repaired; a younger one may be a
  *     write under way
- * @param graceMillis how old a tombstone must be before it may be removed. A node that was down for
- *     longer has to catch up before it answers reads. Hints and messages are not kept for that
- *     long, so they cannot bring back a deleted value (P7).
+ * @param leastAgeMillis how long a tombstone or an expired value stays in any case, so that no
+ *     older write of its key is still under way (P7)
+ * @param graceMillis how long it stays while that costs little. A node that was down for longer has
+ *     to catch up before it answers reads.
  */
 public record AntiEntropyOptions(
         boolean enabled,
@@ -23,6 +27,7 @@ public record AntiEntropyOptions(
         int maxKeysPerSecond,
         long youngMillis,
         long requestTimeoutMillis,
+        long leastAgeMillis,
         long graceMillis,
         long reapPeriodMillis) {
 
@@ -35,11 +40,22 @@ public record AntiEntropyOptions(
     /** These requests wait behind those of clients, so a busy peer gets some time. */
     private static final long REQUEST_TIMEOUT_MILLIS = 2_000;
 
+    /**
+     * About four minutes. A request may send a cell for two of them. The cell can then wait in the
+     * queue to a peer for one timeout, and is accepted for one more minute. The clocks of the
+     * writer and the remover may both be off.
+     */
+    private static final long LEAST_AGE_MILLIS =
+            CoordinatorOptions.MAX_OPERATION_MILLIS
+                    + CoordinatorOptions.MAX_TIMEOUT_MILLIS
+                    + BatchAdmissionCheck.MAX_AGE_MILLIS
+                    + 2 * CoordinatorOptions.MAX_DRIFT_MILLIS;
+
     /** Ten days, as in Cassandra: a node can be down for a week and still keep its folder. */
     private static final long GRACE_MILLIS = 10 * 86_400_000L;
 
-    /** Each pass goes through the whole index, and the grace makes haste pointless. */
-    private static final long REAP_PERIOD_MILLIS = 60_000;
+    /** Each pass goes through the whole index, but should add little to the least age. */
+    private static final long REAP_PERIOD_MILLIS = 30_000;
 
     /** Returns options with the values that operators can set, and the defaults for the others. */
     public static AntiEntropyOptions of(boolean enabled, long intervalMillis, int maxKeysPerRound) {
@@ -50,7 +66,21 @@ public record AntiEntropyOptions(
                 MAX_KEYS_PER_SECOND,
                 YOUNG_MILLIS,
                 REQUEST_TIMEOUT_MILLIS,
+                LEAST_AGE_MILLIS,
                 GRACE_MILLIS,
                 REAP_PERIOD_MILLIS);
+    }
+
+    public AntiEntropyOptions withTombstoneAges(long leastAge, long grace) {
+        return new AntiEntropyOptions(
+                enabled,
+                intervalMillis,
+                maxKeysPerRound,
+                maxKeysPerSecond,
+                youngMillis,
+                requestTimeoutMillis,
+                leastAge,
+                grace,
+                reapPeriodMillis);
     }
 }

@@ -34,8 +34,8 @@ public enum ReadEligibility {
     /** The node started without data, and has not yet been synchronised. */
     BLANK,
     /**
-     * The node was down for longer than tombstones are kept, or started from an old backup. So it
-     * may hold deleted values.
+     * The node was down for longer than the grace period, or started from an old backup. So it may
+     * hold deleted values.
      */
     AWAY,
     /** The node has lost records, and does not know their keys. */

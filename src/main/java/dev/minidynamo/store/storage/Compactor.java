@@ -39,6 +39,9 @@ final class Compactor {
     /** A lower share would save disk space, but copy the live records more often. */
     private static final double MAX_DEAD_SHARE = 0.4;
 
+    /** On a disk that is nearly full, the space is worth more copying. */
+    private static final double MAX_DEAD_SHARE_NEARLY_FULL = 0.1;
+
     private static final String DISK_FULL = "Compaction stopped because the disk is full.";
 
     private final SegmentedLog log;
@@ -93,9 +96,8 @@ final class Compactor {
     }
 
     /**
-     * Starts a compaction if more than 40 % of the log is no longer needed, and one of these is
-     * true: the log has at least {@code fromBytes}, the disk is full, or no record in the log is
-     * needed.
+     * Starts a compaction if too much of the log is no longer needed, and one of these is true: the
+     * log has at least {@code fromBytes}, the disk is full, or no record in the log is needed.
      */
     void runIfNeeded(long fromBytes) {
         boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.entries == 0;
@@ -106,7 +108,13 @@ final class Compactor {
 
     private boolean hasTooManyDeadBytes() {
         long total = log.recordBytes();
-        return total - index.liveBytes > MAX_DEAD_SHARE * total;
+        long dead = total - index.liveBytes;
+        if (!reserve.isNearlyFull()) {
+            return dead > MAX_DEAD_SHARE * total;
+        }
+        // On a full disk, the records may die one segment at a time; see WalStore.hasRoomToRemove.
+        return dead > MAX_DEAD_SHARE_NEARLY_FULL * total
+                || (reserve.isShort() && dead > reserve.bytes() / 4);
     }
 
     void runAll(Consumer<String> done) {

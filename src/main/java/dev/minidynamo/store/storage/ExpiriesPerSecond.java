@@ -3,8 +3,8 @@ package dev.minidynamo.store.storage;
 import java.util.TreeMap;
 
 /**
- * The number of values that expire in each second. With these counts, the index need not be
- * searched to find out how many values have expired.
+ * The number and size of the values that expire in each second. With these counts, the index need
+ * not be searched to find out how many values have expired.
  *
  * <p>The time may go back, for example when a node learns that its clock was ahead. So the counts
  * of the last hour are kept too.
@@ -14,15 +14,22 @@ final class ExpiriesPerSecond {
     /** The counts stay exact if the clock goes back by up to an hour. */
     private static final long KEPT_SECONDS = 3_600;
 
-    private final TreeMap<Long, Long> bySecond = new TreeMap<>();
-    private long now;
-    private long passed;
+    /** An estimate of the memory for one entry of the map. */
+    private static final long SECOND_BYTES = 88;
 
-    void count(long atMillis, long more) {
+    private final TreeMap<Long, EntryTotals> bySecond = new TreeMap<>();
+    private long now;
+    private EntryTotals passed = EntryTotals.NONE;
+
+    /** Adds a value, or subtracts it if {@code sign} is -1. */
+    void count(long atMillis, EntryTotals value, int sign) {
         long second = atMillis / 1000;
-        passed += second < now ? more : 0;
+        if (second < now) {
+            passed = passed.plus(value, sign);
+        }
         if (second >= now - KEPT_SECONDS) {
-            bySecond.merge(second, more, (a, b) -> a + b == 0 ? null : a + b);
+            EntryTotals sum = bySecond.getOrDefault(second, EntryTotals.NONE).plus(value, sign);
+            bySecond.compute(second, (_, _) -> sum.entries() == 0 ? null : sum);
         }
     }
 
@@ -31,18 +38,17 @@ final class ExpiriesPerSecond {
      * expire in many different seconds.
      */
     long bytes() {
-        return 64L * bySecond.size();
+        return SECOND_BYTES * bySecond.size();
     }
 
-    long passed(long nowMillis) {
+    EntryTotals passed(long nowMillis) {
         long next = nowMillis / 1000;
-        passed += next >= now ? between(now, next) : -between(next, now);
+        for (EntryTotals second :
+                bySecond.subMap(Math.min(now, next), Math.max(now, next)).values()) {
+            passed = passed.plus(second, next > now ? 1 : -1);
+        }
         now = next;
         bySecond.headMap(now - KEPT_SECONDS).clear();
         return passed;
-    }
-
-    private long between(long from, long to) {
-        return bySecond.subMap(from, to).values().stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -135,9 +135,7 @@ final class IndexBucket {
     Slot add(long token, byte[] key, boolean expires) {
         int index = lowerBound(token);
         if (count == tokens.length) {
-            int capacity = count + 1 + count / 8;
-            tokens = Arrays.copyOf(tokens, capacity);
-            rows = Arrays.copyOf(rows, capacity * ROW);
+            resizeRows();
         }
         moveRows(index, index + 1);
         tokens[index] = token;
@@ -162,6 +160,24 @@ final class IndexBucket {
                 Bytes.putInt(rows, i * ROW + KEY_AT, keyAt(i) - bytes);
             }
         }
+        // Otherwise each bucket would keep the largest size that it has ever had.
+        if (tokens.length > count + 1 + count / 4) {
+            resizeRows();
+        }
+        if (keys.length > keysUsed + keysUsed / 4) {
+            keys = Arrays.copyOf(keys, keysUsed + keysUsed / 8);
+        }
+    }
+
+    private void resizeRows() {
+        int capacity = count + 1 + count / 8;
+        tokens = Arrays.copyOf(tokens, capacity);
+        rows = Arrays.copyOf(rows, capacity * ROW);
+    }
+
+    /** Returns the size of the arrays, with their unused parts. */
+    int allocatedBytes() {
+        return tokens.length * Long.BYTES + rows.length + keys.length;
     }
 
     /** Moves the entry at {@code from}, and all entries after it, to {@code to}. */
@@ -312,6 +328,10 @@ final class IndexBucket {
         /** Returns the number of bytes that this entry takes in its bucket's arrays. */
         int bytes() {
             return Long.BYTES + ROW + bucket.keyBytes(index);
+        }
+
+        EntryTotals totals() {
+            return new EntryTotals(1, bytes(), frameBytes());
         }
 
         /**

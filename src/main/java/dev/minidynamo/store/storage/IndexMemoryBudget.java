@@ -15,10 +15,8 @@ import java.util.List;
  */
 public final class IndexMemoryBudget {
 
-    static final Reply FULL =
-            new Reply.Refused(
-                    Reply.Reason.DISK_FULL,
-                    "the memory for keys is full; the setting heap gives a node more");
+    public static final Reply FULL =
+            new Reply.Refused(Reply.Reason.DISK_FULL, "the memory for keys is full");
 
     private final long maxBytes;
     private final List<KeyIndex> indexes = new ArrayList<>();
@@ -45,6 +43,10 @@ public final class IndexMemoryBudget {
 
     public long maxBytes() {
         return maxBytes;
+    }
+
+    static boolean isNearlyFull(long bytes, long maxBytes) {
+        return bytes > maxBytes / 5 * 4;
     }
 
     /**

@@ -240,6 +240,11 @@ public final class IndexedCellLog {
         compactor.runIfNeeded(fromBytes);
     }
 
+    /** Keeps the table of writers from growing; see {@link WriterIdTable#reuseAllBut}. */
+    public void reuseWriters() {
+        index.reuseWriters();
+    }
+
     public void close(Runnable done) {
 
         memory.unregister(index);

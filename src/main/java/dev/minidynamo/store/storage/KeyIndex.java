@@ -48,7 +48,7 @@ final class KeyIndex {
 
     private long entryBytes;
     long entries;
-    long tombstones;
+    EntryTotals tombstones = EntryTotals.NONE;
 
     /** The total size of the log records that the index points at. */
     long liveBytes;
@@ -89,11 +89,21 @@ final class KeyIndex {
 
     /** Returns the number of entries with a value that has not expired. */
     long liveKeys(long wallMillis) {
-        return entries - tombstones - expiries.passed(wallMillis);
+        return entries - dead(wallMillis).entries();
+    }
+
+    /** Returns the totals of the tombstones and the expired values. */
+    EntryTotals dead(long wallMillis) {
+        return tombstones.plus(expiries.passed(wallMillis), 1);
+    }
+
+    /** Returns the share of {@link #bytes()} that some entries take. */
+    long bytesOf(EntryTotals some) {
+        return entryBytes == 0 ? 0 : (long) ((double) some.entryBytes() / entryBytes * bytes());
     }
 
     /**
-     * Returns the approximate memory that the index takes, in bytes. Arrays that grow have room for
+     * Returns the approximate memory that the index takes, in bytes. The arrays have room for about
      * an eighth more.
      */
     long bytes() {
@@ -270,9 +280,9 @@ final class KeyIndex {
         entries += sign;
         entryBytes += (long) sign * slot.bytes();
         if (slot.tombstone()) {
-            tombstones += sign;
+            tombstones = tombstones.plus(slot.totals(), sign);
         } else if (slot.expires()) {
-            expiries.count(slot.deadSinceMillis(), sign);
+            expiries.count(slot.deadSinceMillis(), slot.totals(), sign);
         }
         if (writeTimes != null) {
             writeTimes.count(slot.wallMillis(), sign);

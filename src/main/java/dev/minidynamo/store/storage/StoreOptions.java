@@ -8,9 +8,16 @@ import dev.minidynamo.store.storage.wal.LogOptions;
  *
  * @param cluster the name of the cluster. The data directory must belong to this cluster and node
  * @param indexBytes the maximum memory for all keys together, those of hints included
+ * @param minFreeDiskBytes with no more free space than this, the disk is nearly full; 0 if this is
+ *     not checked
  */
 public record StoreOptions(
-        String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance maintenance) {
+        String cluster,
+        NodeId node,
+        LogOptions log,
+        long indexBytes,
+        long minFreeDiskBytes,
+        Maintenance maintenance) {
 
     /** The directory of the store in the data folder. */
     static final String DIRECTORY = "kv";
@@ -48,6 +55,7 @@ public record StoreOptions(
                 node,
                 LogOptions.defaults(DIRECTORY, CellRecord.VERSION).withReserve(RESERVE_BYTES),
                 UNLIMITED_INDEX_BYTES,
+                /* minFreeDiskBytes= */ 0,
                 new Maintenance(
                         SNAPSHOT_BYTES,
                         /* snapshotMillis= */ Long.MAX_VALUE,
@@ -56,15 +64,19 @@ public record StoreOptions(
     }
 
     public StoreOptions withLog(LogOptions options) {
-        return new StoreOptions(cluster, node, options, indexBytes, maintenance);
+        return new StoreOptions(cluster, node, options, indexBytes, minFreeDiskBytes, maintenance);
     }
 
     public StoreOptions withIndexBytes(long bytes) {
-        return new StoreOptions(cluster, node, log, bytes, maintenance);
+        return new StoreOptions(cluster, node, log, bytes, minFreeDiskBytes, maintenance);
+    }
+
+    public StoreOptions withMinFreeDiskBytes(long bytes) {
+        return new StoreOptions(cluster, node, log, indexBytes, bytes, maintenance);
     }
 
     public StoreOptions withMaintenance(Maintenance other) {
-        return new StoreOptions(cluster, node, log, indexBytes, other);
+        return new StoreOptions(cluster, node, log, indexBytes, minFreeDiskBytes, other);
     }
 
     /** Returns these options with a snapshot after each interval in which something was written. */

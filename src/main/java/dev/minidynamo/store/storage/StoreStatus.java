@@ -13,6 +13,9 @@ import java.util.Objects;
  *
  * @param keys the number of index entries, tombstones and expired values included
  * @param indexBytes the memory that all keys take, those of hints included
+ * @param deadIndexBytes the part of this memory that tombstones and expired values take; 0 from
+ *     older nodes
+ * @param deadRecordBytes their part of {@code liveBytes}; 0 from older nodes
  * @param liveBytes the size of the log records that the index points at
  */
 public record StoreStatus(
@@ -21,6 +24,8 @@ public record StoreStatus(
         long tombstones,
         long indexBytes,
         long indexBytesMost,
+        long deadIndexBytes,
+        long deadRecordBytes,
         LogStatus log,
         long liveBytes,
         long deadBytes,
@@ -38,9 +43,19 @@ public record StoreStatus(
                         setAside, SetAsideStatus.NONE); // Older nodes do not send it.
     }
 
-    /** Whether the memory for keys is nearly full, and should be made larger. */
+    /** Returns the number of values that have expired, and have not been removed yet. */
+    public long expired() {
+        return keys - liveKeys - tombstones;
+    }
+
+    /** Whether the memory for keys is full or nearly full. */
     public boolean isMemoryShort() {
-        return indexBytes > indexBytesMost / 5 * 4;
+        return IndexMemoryBudget.isNearlyFull(indexBytes, indexBytesMost);
+    }
+
+    /** Whether the memory for keys is full. */
+    public boolean refusesNewKeys() {
+        return indexBytes > 0 && indexBytes >= indexBytesMost;
     }
 
     /**

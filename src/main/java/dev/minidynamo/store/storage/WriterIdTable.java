@@ -15,17 +15,23 @@ import java.util.Map;
  * only 20 bits for its pair.
  *
  * <p>A single write of a key with siblings can have an incarnation of its own for a while, so there
- * may be many pairs. After a restart, numbers that no entry uses are given to new pairs.
+ * may be many pairs. Numbers that no entry uses are given to new pairs.
  */
 final class WriterIdTable {
 
     static final int MAX_WRITERS = 1 << 20;
+
+    /** A table of this size takes about a megabyte. */
+    static final int MIN_REUSE_AT = 1 << 14;
 
     private final List<Writer> writers = new ArrayList<>();
     private final Map<Writer, Integer> numbers = new HashMap<>();
 
     /** The numbers that no entry uses, and that new pairs can get. */
     private final BitSet free = new BitSet();
+
+    /** Doubles with the numbers in use, so that the index is rarely searched for unused ones. */
+    private int reuseAt = MIN_REUSE_AT;
 
     record Writer(NodeId node, int incarnation) {}
 
@@ -60,16 +66,18 @@ final class WriterIdTable {
     }
 
     boolean isFilling() {
-        return writers.size() >= MAX_WRITERS / 16;
+        return writers.size() - free.cardinality() >= reuseAt;
     }
 
     /**
-     * Releases all numbers except {@code used}, so that new pairs can get them. May be called only
-     * during a start. Later, a snapshot that is being written may still need a pair that no entry
-     * uses any more.
+     * Releases all numbers except {@code used}, so that new pairs can get them. Must not be called
+     * while a snapshot is being written, which may still need a pair that no entry uses any more.
      */
     void reuseAllBut(BitSet used) {
         free.set(0, writers.size());
         free.andNot(used);
+        reuseAt =
+                Math.max(
+                        MIN_REUSE_AT, Math.min(2 * used.cardinality(), MAX_WRITERS - MIN_REUSE_AT));
     }
 }

@@ -5,8 +5,8 @@ import dev.minidynamo.store.model.NodeId;
 import java.util.Map;
 
 /**
- * Decides whether a tombstone that is older than the grace may be forgotten (P7): only if every
- * node of the ring agrees.
+ * Decides whether a tombstone that is old enough may be forgotten (P7): only if every node of the
+ * ring agrees.
  *
  * <p>Example: n1 and n2 hold the delete, and n3, which is down, still holds the value. If n1 and n2
  * forgot the delete, they would take the value from n3 again once it is back.

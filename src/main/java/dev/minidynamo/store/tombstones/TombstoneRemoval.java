@@ -202,8 +202,8 @@ final class TombstoneRemoval {
     private static String objection(Reply reply) {
         return switch (reply) {
             case Reply.Confirmed _ ->
-                    " has not confirmed: it lacks the delete, or holds something older or a hint"
-                            + " for it";
+                    " has not confirmed: it lacks the delete, holds something older or a hint"
+                            + " for it, is reading the key, or has a full disk";
             case Reply.Failed failed -> " did not answer: " + failed.failure();
             case Reply.Refused refused -> " refused: " + refused.reason();
             default -> " gave an unusable answer";

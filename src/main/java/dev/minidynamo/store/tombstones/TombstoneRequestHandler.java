@@ -33,7 +33,7 @@ public final class TombstoneRequestHandler {
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
-    private final BiPredicate<Key, Version> holdsOlderHint;
+    private final BiPredicate<Key, Version> maySendOlder;
     private final FailureDetector failureDetector;
     private final LongSupplier deadBeforeMillis;
     private final PurgeHorizon horizon;
@@ -42,13 +42,13 @@ public final class TombstoneRequestHandler {
             NodeId self,
             Ring ring,
             WalStore store,
-            BiPredicate<Key, Version> holdsOlderHint,
+            BiPredicate<Key, Version> maySendOlder,
             FailureDetector failureDetector,
             LongSupplier deadBeforeMillis) {
         this.self = self;
         this.ring = ring;
         this.store = store;
-        this.holdsOlderHint = holdsOlderHint;
+        this.maySendOlder = maySendOlder;
         this.failureDetector = failureDetector;
         this.deadBeforeMillis = deadBeforeMillis;
         this.horizon = store.horizon();
@@ -78,7 +78,7 @@ public final class TombstoneRequestHandler {
     }
 
     private boolean isConfirmed(Key key, Version version) {
-        if (holdsOlderHint.test(key, version)) {
+        if (maySendOlder.test(key, version) || !store.hasRoomToRemove(key)) {
             return false;
         }
         IndexEntry held = store.entry(key);

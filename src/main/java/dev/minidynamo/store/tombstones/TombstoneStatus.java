@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * The tombstones that this node holds and the reasons why they are kept, as shown to users.
  *
+ * @param early whether the least age applies instead of the grace, because a member needs the space
  * @param reaped the number of tombstones and expired cells that were removed by decision of this
  *     node since it started
  * @param blocked the reason why no tombstone can be removed (a node is down, not synchronised or of
@@ -12,6 +13,8 @@ import java.util.List;
  */
 public record TombstoneStatus(
         long graceMillis,
+        long leastAgeMillis,
+        boolean early,
         long lastPassMillis,
         long reaped,
         String blocked,

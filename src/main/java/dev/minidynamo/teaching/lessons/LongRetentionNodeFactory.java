@@ -36,15 +36,8 @@ final class LongRetentionNodeFactory implements SimNodeFactory {
                                 hints.maxAgeMillis() * FACTOR,
                                 hints.sync(),
                                 hints.segmentBytes()),
-                        new AntiEntropyOptions(
-                                repair.enabled(),
-                                repair.intervalMillis(),
-                                repair.maxKeysPerRound(),
-                                repair.maxKeysPerSecond(),
-                                repair.youngMillis(),
-                                repair.requestTimeoutMillis(),
-                                repair.graceMillis() * FACTOR,
-                                repair.reapPeriodMillis()),
+                        repair.withTombstoneAges(
+                                repair.leastAgeMillis() * FACTOR, repair.graceMillis() * FACTOR),
                         options.coordinator());
         return delegate.assembly(longer, environment);
     }

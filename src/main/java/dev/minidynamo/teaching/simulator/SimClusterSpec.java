@@ -67,6 +67,24 @@ public record SimClusterSpec(
                 Sizes.USUAL);
     }
 
+    public SimClusterSpec withSizes(Sizes other) {
+        return new SimClusterSpec(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                traffic,
+                keys,
+                activeMillis,
+                rates,
+                comparison,
+                sync,
+                vnodes,
+                patient,
+                other);
+    }
+
     /** The prefix of keys that keep both of two concurrent writes. */
     public static final String SIBLINGS = "cart/";
 
@@ -89,7 +107,13 @@ public record SimClusterSpec(
          * Copying takes as long as with very many keys, and a few writes reach the limits of a
          * cart.
          */
-        TIGHT
+        TIGHT,
+
+        /**
+         * The disks count as nearly full. Dead entries are removed early, while hints and the grace
+         * outlast the plan.
+         */
+        NEARLY_FULL
     }
 
     public enum Comparison {

@@ -4,7 +4,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
-import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -178,10 +178,7 @@ public final class SimNetwork {
             byte[] bytes = BatchCodec.encode(batch);
             cluster.trace.add(
                     1, Arrays.hashCode(bytes), () -> self.id + " -> " + to + "  " + request);
-            transmit(
-                    call,
-                    null,
-                    () -> arrive(call, bytes, self.sendsHorizon ? batch.header().horizon() : null));
+            transmit(call, null, () -> arrive(call, bytes, self.asSent(batch.header())));
         };
     }
 
@@ -240,15 +237,15 @@ public final class SimNetwork {
         return micros * 1000 + millis * Clock.NANOS_PER_MILLI;
     }
 
-    private void arrive(Call call, byte[] bytes, @Nullable Horizon horizon) {
+    private void arrive(Call call, byte[] bytes, BatchHeader sent) {
         if (call.to.node() == null) {
             fail(call, Reply.Failure.UNREACHABLE, "connection refused");
         } else {
-            at(0, call.to.process(), () -> receive(call, bytes, horizon));
+            at(0, call.to.process(), () -> receive(call, bytes, sent));
         }
     }
 
-    private void receive(Call call, byte[] bytes, @Nullable Horizon horizon) {
+    private void receive(Call call, byte[] bytes, BatchHeader sent) {
         RequestBatch batch = read(bytes, BatchCodec::decodeRequests);
         BatchAnswer.Refusal refusal = call.to.admission().refusal(batch);
         if (refusal != null) {
@@ -256,7 +253,7 @@ public final class SimNetwork {
             return;
         }
         Node node = last(call.to);
-        node.observe(batch.header().withHorizon(horizon), "");
+        node.observe(batch.header().with(sent.horizon(), sent.deadEntryCost()), "");
         Consumer<Reply> answer =
                 reply -> respond(call, new BatchAnswer.Replies(node.header(), List.of(reply)));
         RequestBatch.Item item = batch.items().getFirst();
@@ -309,17 +306,18 @@ public final class SimNetwork {
                 3,
                 Arrays.hashCode(bytes),
                 () -> call.from.id + " <- " + call.to.id + "  " + answer);
-        Horizon horizon =
-                call.to.sendsHorizon && answer instanceof BatchAnswer.Replies replies
-                        ? replies.header().horizon()
+        BatchHeader sent =
+                answer instanceof BatchAnswer.Replies replies
+                        ? call.to.asSent(replies.header())
                         : null;
-        transmit(call, reply, () -> at(0, call.process, () -> answered(call, bytes, horizon)));
+        transmit(call, reply, () -> at(0, call.process, () -> answered(call, bytes, sent)));
     }
 
-    private static void answered(Call call, byte[] bytes, @Nullable Horizon horizon) {
+    private static void answered(Call call, byte[] bytes, @Nullable BatchHeader sent) {
         BatchAnswer answer = read(bytes, BatchCodec::decodeAnswer);
-        if (answer instanceof BatchAnswer.Replies replies) {
-            last(call.from).observe(replies.header().withHorizon(horizon), "");
+        if (answer instanceof BatchAnswer.Replies replies && sent != null) {
+            last(call.from)
+                    .observe(replies.header().with(sent.horizon(), sent.deadEntryCost()), "");
         }
         call.answer(replyIn(answer));
     }

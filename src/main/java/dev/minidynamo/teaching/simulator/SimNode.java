@@ -5,6 +5,8 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DeadEntryCost;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,9 @@ public final class SimNode {
     /** False if the node poses as one of an older release. */
     boolean sendsHorizon = true;
 
+    /** False to imitate a release that removes nothing early. */
+    boolean sendsDeadEntryCost = true;
+
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
@@ -79,6 +84,15 @@ public final class SimNode {
 
     public SimDisk disk() {
         return disk;
+    }
+
+    /** Returns a header without the fields that the imitated release lacks. */
+    BatchHeader asSent(BatchHeader header) {
+        return header.with(
+                sendsHorizon ? header.horizon() : null,
+                sendsHorizon && sendsDeadEntryCost
+                        ? header.deadEntryCost()
+                        : DeadEntryCost.UNKNOWN);
     }
 
     /** Returns the node if it is running and ready, or else null. */

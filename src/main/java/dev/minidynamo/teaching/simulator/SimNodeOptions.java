@@ -19,8 +19,14 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
  */
 public final class SimNodeOptions {
 
-    /** Longer than the ages of a hint and of a message together, as P7 needs. */
+    /**
+     * The least age of a removed tombstone, and in most plans also the grace. It is longer than the
+     * ages of a request and of a message together, as P7 needs.
+     */
     public static final long GRACE_MILLIS = 14_000;
+
+    /** The grace and the age of hints in plans that remove dead entries early. */
+    private static final long BEYOND_THE_PLAN_MILLIS = 10 * 86_400_000L;
 
     /** Short enough that hints expire during the longer faults of a plan. */
     public static final long HINT_AGE_MILLIS = 8_000;
@@ -85,6 +91,7 @@ public final class SimNodeOptions {
             NodeId self, ClusterConfig config, Comparison comparison, SimClusterSpec spec) {
         SyncMode sync = spec.sync();
         boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
+        boolean early = spec.sizes() == SimClusterSpec.Sizes.NEARLY_FULL;
         long factor = retentionFactor(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
@@ -95,6 +102,7 @@ public final class SimNodeOptions {
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
+                        .withMinFreeDiskBytes(early ? Long.MAX_VALUE : 0)
                         .withMaintenance(
                                 new Maintenance(
                                         /* snapshotBytes= */ 6 << 10,
@@ -109,7 +117,8 @@ public final class SimNodeOptions {
                         /* maxKeysPerSecond= */ tight ? 4 : 2_000,
                         YOUNG_MILLIS,
                         /* requestTimeoutMillis= */ 800,
-                        graceMillis(comparison),
+                        /* leastAgeMillis= */ graceMillis(comparison),
+                        early ? BEYOND_THE_PLAN_MILLIS : graceMillis(comparison),
                         /* reapPeriodMillis= */ 3_000);
         return new NodeOptions(
                 self,
@@ -118,7 +127,7 @@ public final class SimNodeOptions {
                 new HintOptions(
                         maxHintBytes(comparison),
                         HintOptions.of(true, sync).maxHintsPerTarget(),
-                        factor * HINT_AGE_MILLIS,
+                        early ? BEYOND_THE_PLAN_MILLIS : factor * HINT_AGE_MILLIS,
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,

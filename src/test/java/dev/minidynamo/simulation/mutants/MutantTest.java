@@ -6,6 +6,7 @@ import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
@@ -44,7 +45,8 @@ class MutantTest {
                     PlanGenerator.BACKUPS,
                     PlanGenerator.SPEEDS,
                     OperatorPlanGenerator.FIRST_SEED,
-                    BulkPlanGenerator.FIRST_SEED);
+                    BulkPlanGenerator.FIRST_SEED,
+                    EarlyRemovalPlanGenerator.FIRST_SEED);
 
     /** So few seeds catch these that the search takes long. */
     private static final Set<String> RARE =

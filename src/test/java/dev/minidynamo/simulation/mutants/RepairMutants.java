@@ -14,7 +14,6 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -31,6 +30,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,12 @@ final class RepairMutants {
                                 real.send(to, request, priority, timeout, onReply);
                             }
                         })));
-        all.add(new Mutant("a tombstone is reaped early", options(o -> withGrace(o, 2_000))));
+        all.add(new Mutant("a tombstone is reaped early", options(o -> withAges(o, 2_000, 2_000))));
+        all.add(
+                new Mutant(
+                        "the least age of a tombstone is too short",
+                        options(o -> withAges(o, 2_000, o.antiEntropy().graceMillis())),
+                        plan -> plan.seed() >= EarlyRemovalPlanGenerator.FIRST_SEED));
         all.add(
                 new Mutant(
                         "a tombstone is reaped though not all owners hold it",
@@ -184,20 +189,11 @@ final class RepairMutants {
         }
     }
 
-    private static NodeOptions withGrace(NodeOptions o, long millis) {
-        AntiEntropyOptions a = o.antiEntropy();
+    private static NodeOptions withAges(NodeOptions o, long leastAgeMillis, long graceMillis) {
         return MutantSeams.with(
                 o,
                 o.store(),
-                new AntiEntropyOptions(
-                        a.enabled(),
-                        a.intervalMillis(),
-                        a.maxKeysPerRound(),
-                        a.maxKeysPerSecond(),
-                        a.youngMillis(),
-                        a.requestTimeoutMillis(),
-                        millis,
-                        a.reapPeriodMillis()),
+                o.antiEntropy().withTombstoneAges(leastAgeMillis, graceMillis),
                 o.coordinator());
     }
 

@@ -4,6 +4,7 @@ import dev.minidynamo.simulation.SiblingSimulationTest;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
@@ -18,7 +19,9 @@ public enum SeedKind {
     TIGHT(SmallLimitsPlanGenerator.FIRST_SEED),
     OPERATORS(OperatorPlanGenerator.FIRST_SEED),
     BULK(BulkPlanGenerator.FIRST_SEED),
+    EARLY(EarlyRemovalPlanGenerator.FIRST_SEED),
     CARTS(0),
+    EARLY_CARTS(EarlyRemovalPlanGenerator.FIRST_SEED),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),
     OPERATOR_CARTS(OperatorPlanGenerator.FIRST_SEED);
 
@@ -41,7 +44,10 @@ public enum SeedKind {
     }
 
     private boolean usesCarts() {
-        return this == CARTS || this == TIGHT_CARTS || this == OPERATOR_CARTS;
+        return this == CARTS
+                || this == EARLY_CARTS
+                || this == TIGHT_CARTS
+                || this == OPERATOR_CARTS;
     }
 
     /** Runs a seed; returns the broken promise, or null. */

@@ -15,6 +15,7 @@ import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -214,7 +215,7 @@ public final class SiblingSimulation {
     private void forgets() {
         long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         for (Key key : keys()) {
-            while (copies(key).stream().anyMatch(SiblingSimulation::remembers)) {
+            while (copies(key).stream().anyMatch(this::remembers)) {
                 InvariantViolation.check(
                         cluster.loop.nowMillis() < end, "P7", () -> key + ": " + copies(key));
                 runFor(STEP_MILLIS);
@@ -223,10 +224,13 @@ public final class SiblingSimulation {
         check();
     }
 
-    private static boolean remembers(Reply copy) {
+    private boolean remembers(Reply copy) {
+        boolean graceIsOver = plan.spec().sizes() != SimClusterSpec.Sizes.NEARLY_FULL;
         return copy instanceof Reply.Found(Cell cell)
                 && (!cell.hasValue()
-                        || cell instanceof Siblings siblings && !siblings.seen().isEmpty());
+                        || (graceIsOver
+                                && cell instanceof Siblings siblings
+                                && !siblings.seen().isEmpty()));
     }
 
     private void runFor(long millis) {

@@ -32,7 +32,7 @@ class IndexMemoryBudgetTest {
                         Reply.Refused.class,
                         full -> {
                             assertThat(full.reason()).isEqualTo(Reason.DISK_FULL);
-                            assertThat(full.detail()).contains("the setting heap");
+                            assertThat(full.detail()).isEqualTo("the memory for keys is full");
                         });
         assertThat(fixture.read("k0")).isEqualTo("value of k0");
         assertThat(fixture.apply("k0", StoreFixture.live(1_000, "next")))

@@ -56,6 +56,21 @@ class WriterIdTableTest {
     }
 
     @Test
+    void aRunningStoreReusesTheNumbersOfReplacedWrites() {
+        StoreFixture fixture = new StoreFixture(1).open();
+        KeyIndex index = fixture.store().cells().index();
+        fixture.apply("k0", StoreFixture.live(1, "v"));
+        for (int i = 1; i < 3 * WriterIdTable.MIN_REUSE_AT; i++) {
+            index.writers.numberOf(N1, -i);
+            if (i % 1_000 == 0) {
+                fixture.loop.runFor(fixture.options.maintenance().everyMillis());
+            }
+        }
+        assertThat(index.writers.all().size()).isLessThan(WriterIdTable.MIN_REUSE_AT + 2_000);
+        assertThat(version(index, 0)).isEqualTo(StoreFixture.version(1));
+    }
+
+    @Test
     void aFullTableReplacesWritersThatNoEntryHas() {
         WriterIdTable table = new WriterIdTable();
         IntStream.range(0, WriterIdTable.MAX_WRITERS).forEach(i -> table.numberOf(N1, i));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.antientropy.ReplicaNode;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Cell;
@@ -163,6 +164,15 @@ class TombstoneReaperTest {
         }
         net.loop.runFor(PASSES);
         assertThat(isGone()).isTrue();
+    }
+
+    @Test
+    void noRequestOutlivesTheLeastAge() {
+        assertThat(AntiEntropyOptions.of(true, 1_000, 2_048).leastAgeMillis())
+                .isGreaterThan(
+                        CoordinatorOptions.of(1).maxOperationMillis()
+                                + CoordinatorOptions.MAX_TIMEOUT_MILLIS
+                                + BatchAdmissionCheck.MAX_AGE_MILLIS);
     }
 
     @Test

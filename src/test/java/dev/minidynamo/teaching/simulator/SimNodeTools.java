@@ -87,6 +87,10 @@ public final class SimNodeTools {
         node.sendsHorizon = false;
     }
 
+    public static void setSendsDeadEntryCost(SimNode node, boolean sends) {
+        node.sendsDeadEntryCost = sends;
+    }
+
     /** Restarts one node with another file. */
     public static void restartWith(SimNode node, long members) {
         node.cluster.files.add(node.cluster.spec.config(members));

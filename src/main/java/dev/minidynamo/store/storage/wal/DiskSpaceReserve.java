@@ -43,6 +43,8 @@ public final class DiskSpaceReserve {
     private final Disk disk;
     private final String path;
     private boolean spaceShort;
+    private boolean nearlyFull;
+    private boolean measuring;
     private boolean probing;
     private boolean released;
     private boolean stopped;
@@ -80,6 +82,31 @@ public final class DiskSpaceReserve {
 
     public boolean isShort() {
         return spaceShort;
+    }
+
+    public long bytes() {
+        return options.reserveBytes();
+    }
+
+    /** Whether the last {@link #measure} has found too little free space. */
+    public boolean isNearlyFull() {
+        return nearlyFull;
+    }
+
+    /** Finds out on a worker whether the disk has more than so many free bytes. */
+    public void measure(long minFreeBytes) {
+        if (minFreeBytes > 0 && !measuring) {
+            measuring = true;
+            environment
+                    .backgroundWorker()
+                    .submit(
+                            disk::usableBytes,
+                            free -> {
+                                measuring = false;
+                                nearlyFull = spaceShort || free <= minFreeBytes;
+                            },
+                            _ -> measuring = false);
+        }
     }
 
     /**

@@ -107,6 +107,9 @@ public final class PlanGenerator {
      * added. They can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        if (seed >= EarlyRemovalPlanGenerator.FIRST_SEED) {
+            return EarlyRemovalPlanGenerator.of(seed, faultKinds);
+        }
         if (seed >= BulkPlanGenerator.FIRST_SEED) {
             return BulkPlanGenerator.of(seed, faultKinds);
         }
