@@ -19,7 +19,7 @@ groups:
         annotations: {summary: "{{ $labels.instance }} refuses writes because its disk is full."}
       - alert: MemoryForKeysFull
         expr: dynamo_key_memory_bytes > 0.8 * dynamo_key_memory_limit_bytes
-        annotations: {summary: "{{ $labels.instance }} has almost no memory left for new keys. Increase the setting heap."}
+        annotations: {summary: "{{ $labels.instance }} has almost no memory left for new keys. Its /actuator/health says what helps."}
       - alert: DamagedData
         expr: dynamo_damaged_leaves > 0
         for: 5m

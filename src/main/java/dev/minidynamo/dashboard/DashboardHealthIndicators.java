@@ -34,10 +34,11 @@ class DashboardHealthIndicators {
                         .map(NodeSnapshot::id)
                         .filter(id -> !up.contains(id))
                         .toList();
-        return (servesKeys(snapshot) ? Health.up() : Health.down())
+        return (servesKeys(snapshot) && !snapshot.refusesNewKeys() ? Health.up() : Health.down())
                 .withDetail("up", up)
                 .withDetail("down", down)
                 .withDetail("takesWrites", takesWrites(snapshot))
+                .withDetail("takesNewKeys", takesWrites(snapshot) && !snapshot.refusesNewKeys())
                 .withDetail("readsEveryKey", snapshot.readsEveryKey())
                 .build();
     }

@@ -56,6 +56,8 @@ public record ClusterSnapshot(
                     NodeProblem.FOLDER,
                     NodeProblem.NODES_FILE,
                     NodeProblem.RING_CHANGE,
+                    NodeProblem.MEMORY,
+                    NodeProblem.DISK_SPACE,
                     NodeProblem.DISK_HANGS);
 
     /** Creates a snapshot that knows nothing about copies and earlier faults. */
@@ -161,8 +163,8 @@ public record ClusterSnapshot(
     }
 
     /**
-     * Returns the first problem that a running node reports and that the page cannot see by itself,
-     * as sentences that name the node.
+     * Returns the first problem that a running node reports and whose cause the page cannot see by
+     * itself, as sentences that name the node.
      */
     public Optional<String> reportedProblem() {
         return running()
@@ -173,8 +175,23 @@ public record ClusterSnapshot(
                 .findFirst();
     }
 
+    /** Returns the running nodes whose memory for keys is full. */
+    public List<String> outOfMemory() {
+        return running()
+                .filter(node -> node.report().store().refusesNewKeys())
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    /** Whether writes of new keys fail, because the memory for keys is full. */
+    public boolean refusesNewKeys() {
+        return !outOfMemory().isEmpty() && !takesNewKeys();
+    }
+
+    /** Returns the running nodes whose memory for keys is nearly full, but not full. */
     public List<String> shortOfMemory() {
-        return nodes.stream()
+        return running()
+                .filter(node -> !node.report().store().refusesNewKeys())
                 .filter(node -> node.report().store().isMemoryShort())
                 .map(NodeSnapshot::id)
                 .toList();
@@ -250,6 +267,21 @@ public record ClusterSnapshot(
 
     public boolean takesWrites() {
         return readers().anyMatch(node -> reached(node, healthy()).size() >= config().w());
+    }
+
+    /** Whether enough nodes have memory for any new key, in the mode of requests that name none. */
+    private boolean takesNewKeys() {
+        return readers()
+                .map(node ->
+                        reached(
+                                node,
+                                healthy()
+                                        .filter(other -> !other.report().store().refusesNewKeys())))
+                .anyMatch(withRoom ->
+                        (mode().equals("strict")
+                                        ? replicasOfWorstKey(withRoom, owners())
+                                        : withRoom.size())
+                                >= config().w());
     }
 
     /** Returns the nodes that answer the dashboard, even if other nodes cannot reach them. */

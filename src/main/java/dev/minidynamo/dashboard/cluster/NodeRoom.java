@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.store.storage.StoreStatus;
 
 /** How full the memory for keys and the disk of a node are, by its last report. */
 public record NodeRoom(String memory, boolean memoryShort, String freeDisk, boolean diskShort) {
@@ -17,7 +18,10 @@ public record NodeRoom(String memory, boolean memoryShort, String freeDisk, bool
     }
 
     public static String memory(NodeReport report) {
-        return share(report.store().indexBytes(), report.store().indexBytesMost());
+        StoreStatus store = report.store();
+        long deadPercent = 100 * store.deadIndexBytes() / Math.max(1, store.indexBytes());
+        return share(store.indexBytes(), store.indexBytesMost())
+                + (deadPercent == 0 ? "" : ", " + deadPercent + "\u00a0% deleted or expired");
     }
 
     public static String freeDisk(NodeReport report) {

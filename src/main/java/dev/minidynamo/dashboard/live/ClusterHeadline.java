@@ -92,6 +92,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         }
         links(faults, false);
         addClause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
+        addClause(faults, snapshot.outOfMemory(), "out of memory for keys");
         addClause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
         List<NodeSnapshot> catchingUp =
                 snapshot.catchingUp().stream().filter(NodeSnapshot::healthy).toList();
@@ -156,6 +157,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private boolean isServing() {
         return snapshot.takesWrites()
                 && snapshot.refusingWrites().isEmpty()
+                && !snapshot.refusesNewKeys()
                 && snapshot.readsEveryKey()
                 && !snapshot.refusesDefaultRequests();
     }
@@ -164,6 +166,9 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private String describeFailingRequests(String otherwise) {
         if (!snapshot.takesWrites()) {
             return snapshot.answersReads() ? "writes are refused" : "reads and writes are refused";
+        }
+        if (snapshot.refusesNewKeys()) {
+            return "new keys are refused";
         }
         if (!snapshot.refusingWrites().isEmpty()) {
             return "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites());

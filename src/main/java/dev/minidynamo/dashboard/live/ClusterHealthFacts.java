@@ -36,7 +36,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
 
     /** Returns the state that the icon shows: {@code ok}, {@code degraded} or {@code lost}. */
     public String level() {
-        if (snapshot.spare() < 0 || snapshot.refusesDefaultRequests()) {
+        if (snapshot.spare() < 0
+                || snapshot.refusesDefaultRequests()
+                || snapshot.refusesNewKeys()) {
             return "lost";
         }
         boolean healthy =
@@ -44,6 +46,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                         && snapshot.links().isEmpty()
                         && snapshot.hints() == 0
                         && snapshot.shortOfMemory().isEmpty()
+                        && snapshot.outOfMemory().isEmpty()
                         && snapshot.reportedProblem().isEmpty()
                         && snapshot.onAnotherRing().isEmpty()
                         && snapshot.spare() >= snapshot.spareAfterCatchUp();
@@ -70,6 +73,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                 parts.add(withFigures ? state + " " + DisplayFormat.duration(ageMillis) : state);
             }
         }
+        if (!snapshot.outOfMemory().isEmpty()) {
+            parts.add(DisplayFormat.list(snapshot.outOfMemory()) + " out of memory for keys");
+        }
         List<String> shortOfMemory = snapshot.shortOfMemory();
         if (!shortOfMemory.isEmpty()) {
             parts.add(DisplayFormat.list(shortOfMemory) + " almost out of memory for keys");
@@ -91,7 +97,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         }
         String hints = withFigures ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
         parts.add((snapshot.hints() == 0 ? "no hints" : hints) + " waiting");
-        parts.add(spare());
+        if (!snapshot.refusesNewKeys()) {
+            parts.add(spare());
+        }
         return parts;
     }
 
@@ -99,6 +107,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     private String writes() {
         if (!snapshot.takesWrites()) {
             return "writes refused";
+        }
+        if (snapshot.refusesNewKeys()) {
+            return "new keys refused";
         }
         return snapshot.refusingWrites().isEmpty()
                 ? "writes OK"

@@ -124,6 +124,7 @@ final class LivePageTexts {
         Map<String, String> figures = new TreeMap<>();
         figures.put("keys", DisplayFormat.number(store.liveKeys()));
         figures.put("tombstones", DisplayFormat.number(store.tombstones()));
+        figures.put("expired", DisplayFormat.number(store.expired()));
         figures.put("memory", NodeRoom.memory(node));
         figures.put("free-disk", NodeRoom.freeDisk(node));
         figures.put("hints", hints(node.hints()));

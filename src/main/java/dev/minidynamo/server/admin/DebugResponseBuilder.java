@@ -71,6 +71,11 @@ final class DebugResponseBuilder {
         json.put("snapshot_tick", snapshotTick(options.store()));
         json.put("keys", status.liveKeys());
         json.put("tombstones", status.tombstones());
+        json.put("expired", status.expired());
+        json.put("key_memory_bytes", status.indexBytes());
+        json.put("key_memory_limit_bytes", status.indexBytesMost());
+        json.put("dead_entries_memory_bytes", status.deadIndexBytes());
+        json.put("dead_entries_log_bytes", status.deadRecordBytes());
         json.put("segments", status.log().segments());
         json.put("live_bytes", status.liveBytes());
         json.put("dead_bytes", status.deadBytes());

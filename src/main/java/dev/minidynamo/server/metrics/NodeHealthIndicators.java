@@ -107,6 +107,7 @@ final class NodeHealthIndicators {
                     .withDetail("logBytes", log.bytes())
                     .withDetail("diskFull", log.spaceShort())
                     .withDetail("keyMemoryBytes", store.indexBytes())
+                    .withDetail("keyMemoryDeadBytes", store.deadIndexBytes())
                     .withDetail("keyMemoryLimitBytes", store.indexBytesMost())
                     .withDetail("failed", log.failed())
                     .withDetail("damagedLeaves", store.damagedLeaves())

@@ -27,7 +27,9 @@ final class NodeMetrics {
                     "Reads and writes coordinated by this node, by outcome and mode");
     private static final MetricDefinition KEYS =
             new MetricDefinition(
-                    "dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
+                    "dynamo.keys",
+                    "keys",
+                    "Keys in the store: live, deleted (tombstone) or expired");
     private static final MetricDefinition LOG_BYTES =
             new MetricDefinition(
                     "dynamo.log",
@@ -109,6 +111,7 @@ final class NodeMetrics {
     private static void store(StatusMeterRegistrar<StoreStatus> store) {
         store.gauge(KEYS, StoreStatus::liveKeys, "state", "live");
         store.gauge(KEYS, StoreStatus::tombstones, "state", "tombstone");
+        store.gauge(KEYS, StoreStatus::expired, "state", "expired");
         store.gauge(LOG_BYTES, StoreStatus::liveBytes, "state", "live");
         store.gauge(LOG_BYTES, StoreStatus::deadBytes, "state", "dead");
         store.gauge(
@@ -131,6 +134,12 @@ final class NodeMetrics {
                 new MetricDefinition(
                         "dynamo.key.memory", "bytes", "Memory used by the index of keys"),
                 StoreStatus::indexBytes);
+        store.gauge(
+                new MetricDefinition(
+                        "dynamo.key.memory.dead",
+                        "bytes",
+                        "Memory of the index that deleted and expired keys take"),
+                StoreStatus::deadIndexBytes);
         store.gauge(
                 new MetricDefinition(
                         "dynamo.key.memory.limit",

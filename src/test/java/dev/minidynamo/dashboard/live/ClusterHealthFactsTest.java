@@ -136,6 +136,45 @@ class ClusterHealthFactsTest {
     }
 
     @Test
+    void thePageSaysThatNewKeysAreRefusedAndWhy() {
+        Map<String, Object> full =
+                Map.of(
+                        "ringFingerprint",
+                        Long.toHexString(healthy(3).ring().fingerprint()),
+                        "store",
+                        Map.of(
+                                "keys",
+                                9,
+                                "liveKeys",
+                                1,
+                                "tombstones",
+                                2,
+                                "indexBytes",
+                                10,
+                                "indexBytesMost",
+                                10,
+                                "deadIndexBytes",
+                                9),
+                        "problems",
+                        List.of(new NodeProblem(NodeProblem.MEMORY, "Wait.")));
+        ClusterSnapshot one = told(healthy(3), "n2", full);
+        ClusterSnapshot two = told(one, "n3", full);
+
+        assertThat(new ClusterHeadline(one).text())
+                .isEqualTo("n2 is out of memory for keys, but writes go on. n2 reports: Wait.");
+        assertThat(sentence(two)).contains("new keys refused (W=2)").doesNotContain("can lose");
+        assertThat(LivePageTexts.of(two, Map.of()))
+                .containsEntry(
+                        "health.headline",
+                        "n2 and n3 are out of memory for keys, so new keys are refused. n2 reports:"
+                                + " Wait.")
+                .containsEntry("health.level", "lost")
+                .containsEntry("n2.expired", "6")
+                .containsEntry(
+                        "n2.memory", "10\u00a0B of\u00a010\u00a0B, 90\u00a0% deleted or expired");
+    }
+
+    @Test
     void theHealthSentenceSaysBeforehandThatTheMemoryForKeysIsFull() {
         ClusterSnapshot all =
                 told(
