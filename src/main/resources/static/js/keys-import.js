@@ -67,10 +67,13 @@ function followChoices(form) {
     query.delete("shownPrefix");
     const suggestsKey = renamed;
     renamed = false;
-    if (suggestsKey) query.delete("field");
+    if (suggestsKey) for (const name of ["field", "key-number"]) query.delete(name);
+    const awaitsKey = !query.get("field") && !query.has("key-number");
     try {
       await renew(`keys?import&${query}`, "file-kind", "key-fields", "preview");
-      if (suggestsKey) for (const field of form.querySelectorAll("[name=field]")) field.value = field.querySelector("[selected]")?.value ?? "";
+      for (const field of form.querySelectorAll("[name=field]")) {
+        if (suggestsKey || (awaitsKey && !field.value)) field.value = field.querySelector("[selected]")?.value ?? "";
+      }
       history.replaceState(null, "", `keys?import&${query}`);
     } catch {
       // Import then shows the preview again before it stores anything.

@@ -3,15 +3,16 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.api.KeySource;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyImport;
+import dev.minidynamo.client.files.ImportAdvice;
 import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOptions;
 import dev.minidynamo.client.files.ImportQuestion;
+import dev.minidynamo.client.files.ImportTrials;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.Key;
 
@@ -24,6 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +83,9 @@ public final class ImportCommand extends AbstractClientCommand {
     private long checked;
     private int largestValueBytes;
 
+    /** The limit of the nodes, once they have been asked. */
+    private int maxValueBytes = KeyLimits.MAX_VALUE_BYTES;
+
     @Override
     int run() {
         if (only.contains("")) { // probably a variable that is not set
@@ -88,25 +94,7 @@ public final class ImportCommand extends AbstractClientCommand {
         ImportOptions options = flags.toOptions();
         try (RereadableInput input = new RereadableInput(file, options.choosesKeys() && !dryRun);
                 ProgressLine progress = progressLine()) {
-            ImportFile opened = new ImportFile(input.first(), options);
-            requireKeys(opened, options);
-            if (dryRun) {
-                preview(opened, progress);
-                return OK;
-            }
-            KeyClient nodes = client.patientClient();
-            int maxValueBytes =
-                    opened.isExport()
-                            ? KeyLimits.MAX_VALUE_BYTES
-                            : nodes.describe().maxValueBytes();
-            // A pipe with one record after the other may never end.
-            if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
-                input.readOnlyOnce();
-            } else {
-                check(opened, maxValueBytes, progress);
-                opened = new ImportFile(input.second(), options);
-            }
-            store(opened, maxValueBytes, nodes, progress);
+            importFrom(input, options, progress);
             return OK;
         } catch (InvalidInputException invalid) {
             throw new CommandException(
@@ -114,7 +102,7 @@ public final class ImportCommand extends AbstractClientCommand {
         } catch (ClientException failure) {
             throw new CommandException(
                     toCommandException(failure).exitStatus(),
-                    failure.sentence() + advice(failure.getCause()));
+                    failure.sentence() + untriedAdvice(failure.getCause()));
         } catch (IOException e) {
             throw new CommandException(
                     "%s cannot be read: %s.%s"
@@ -129,48 +117,108 @@ public final class ImportCommand extends AbstractClientCommand {
         }
     }
 
+    private void importFrom(RereadableInput input, ImportOptions options, ProgressLine progress)
+            throws IOException {
+        PipeBeginning beginning = new PipeBeginning(input.first());
+        ImportFile opened = new ImportFile(beginning, options);
+        if (opened.isExport() || !input.isPipe()) {
+            beginning.forget();
+        }
+        try {
+            requireKeys(opened, options);
+            if (dryRun) {
+                preview(opened, progress);
+                return;
+            }
+            KeyClient nodes = client.patientClient();
+            if (!opened.isExport()) {
+                maxValueBytes = nodes.describe().maxValueBytes();
+            }
+            // A pipe with one record after the other may never end.
+            if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
+                input.readOnlyOnce();
+            } else {
+                check(opened, new ChosenPrefixes(only), progress);
+                opened = new ImportFile(input.second(), options);
+            }
+            beginning.forget();
+            store(opened, nodes, progress);
+        } catch (ImportQuestion question) {
+            input.readOnlyOnce();
+            ImportQuestion tried = question;
+            if (!ImportQuestion.answersOf(question).isEmpty()) {
+                ImportTrials.Source source =
+                        input.isPipe()
+                                ? beginning.collect()
+                                : () -> Files.newInputStream(Path.of(file));
+                tried = ImportAdvice.tried(question, options, trials(source, progress));
+            }
+            throw options.choosesKeys() || opened.isExport() ? tried : noExport(opened, tried);
+        }
+    }
+
+    private ImportTrials trials(ImportTrials.Source source, ProgressLine progress) {
+        return new ImportTrials(
+                source,
+                maxValueBytes,
+                missing,
+                () -> {
+                    checked = 0;
+                    return (_, _, _) -> countChecked(progress);
+                });
+    }
+
+    private void countChecked(ProgressLine progress) {
+        if (++checked % ENTRIES_PER_PROGRESS == 0) {
+            progress.keys(checked, "checked");
+        }
+    }
+
     private String fileName() {
         return file.equals("-") ? "the standard input" : file;
     }
 
-    private String advice(@Nullable Throwable error) {
-        return flags.advice(error, givenOptions(), file);
+    private String advice(InvalidInputException error) {
+        return flags.advice(ImportQuestion.answersOf(error), givenOptions(), file);
     }
 
-    private void requireKeys(ImportFile opened, ImportOptions options) {
+    /** A pipe that is stored as it comes cannot be read again. */
+    private String untriedAdvice(@Nullable Throwable error) {
+        return flags.advice(
+                ImportQuestion.answersOf(error).stream()
+                        .filter(answer -> answer.options().choosesKeys())
+                        .map(answer ->
+                                new ImportQuestion.Answer(
+                                        answer.action() + " (not tried)", answer.options()))
+                        .toList(),
+                givenOptions(),
+                file);
+    }
+
+    private static void requireKeys(ImportFile opened, ImportOptions options) throws IOException {
         if (opened.isExport() && !options.given().isEmpty()) {
             throw new CommandException(
                     "--%s needs --key; an export has its own keys, and --only chooses among them."
                             .formatted(options.given().keySet().iterator().next().word()));
         }
-        try {
-            opened.requireSettled();
-        } catch (ImportQuestion question) {
-            if (options.choosesKeys()) {
-                throw question;
-            }
-            throw new CommandException(
-                    "%s is no export, whose lines look like {\"key\":\"a\",\"value\":\"1\"}, but %s. %s%s"
-                            .formatted(
-                                    fileName(),
-                                    opened.description(),
-                                    StringUtils.capitalize(question.sentence()),
-                                    advice(question)));
-        }
+        opened.requireSettled();
     }
 
-    private KeySource entriesOf(ImportFile opened, int maxValueBytes) throws IOException {
-        List<byte[]> prefixes = only.stream().map(AbstractKeyCommand::utf8).toList();
-        return opened.entries(
-                key -> prefixes.isEmpty() || prefixes.stream().anyMatch(Key.of(key)::startsWith),
-                maxValueBytes);
+    private CommandException noExport(ImportFile opened, ImportQuestion question) {
+        return new CommandException(
+                "%s is no export, whose lines look like {\"key\":\"a\",\"value\":\"1\"}, but %s. %s%s"
+                        .formatted(
+                                fileName(),
+                                opened.description(),
+                                StringUtils.capitalize(question.sentence()),
+                                advice(question)));
     }
 
-    private ImportCheck check(ImportFile opened, int maxValueBytes, ProgressLine progress)
+    private ImportCheck check(ImportFile opened, ChosenPrefixes chosen, ProgressLine progress)
             throws IOException {
         ImportCheck check =
                 ImportCheck.of(
-                        entriesOf(opened, maxValueBytes),
+                        opened.entries(chosen, maxValueBytes),
                         opened.ledger(),
                         missing,
                         (entry, _, _) -> {
@@ -183,16 +231,16 @@ public final class ImportCommand extends AbstractClientCommand {
                                                     Math.max(
                                                             largestValueBytes,
                                                             value.bytes().length));
-                            if (++checked % ENTRIES_PER_PROGRESS == 0) {
-                                progress.keys(checked, "checked");
-                            }
+                            countChecked(progress);
                         });
         progress.clear();
         return check;
     }
 
     private void preview(ImportFile opened, ProgressLine progress) throws IOException {
-        ImportCheck check = check(opened, KeyLimits.MAX_VALUE_BYTES, progress);
+        ChosenPrefixes chosen = new ChosenPrefixes(only);
+        ImportCheck check = check(opened, chosen, progress);
+        chosen.warnings().forEach(this::printError);
         printEscaped(fileName() + " is " + opened.description() + ".");
         List<Map<String, String>> shown = new ArrayList<>();
         for (KeyLine entry : first) {
@@ -225,8 +273,9 @@ public final class ImportCommand extends AbstractClientCommand {
         printLine("entries checked: " + check.entries() + keys + ". Nothing was stored.");
     }
 
-    private void store(ImportFile opened, int maxValueBytes, KeyClient nodes, ProgressLine progress)
+    private void store(ImportFile opened, KeyClient nodes, ProgressLine progress)
             throws IOException {
+        ChosenPrefixes chosen = new ChosenPrefixes(only);
         KeyImport storing =
                 new KeyImport(
                         nodes,
@@ -237,11 +286,12 @@ public final class ImportCommand extends AbstractClientCommand {
                             progress.keys(soFar.total(), "imported");
                         });
         try {
-            counts = storing.run(entriesOf(opened, maxValueBytes));
+            counts = storing.run(opened.entries(chosen, maxValueBytes));
         } finally {
             progress.clear();
             warnOfOpenWrites(nodes);
         }
+        chosen.warnings().forEach(this::printError);
         long skipped = counts.expired() + counts.alreadyThere() + (missing ? counts.repeated() : 0);
         json(
                 Map.of(

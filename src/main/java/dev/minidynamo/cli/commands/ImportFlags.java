@@ -31,6 +31,11 @@ final class ImportFlags {
     boolean keyNames;
 
     @Option(
+            names = "--key-number",
+            description = "Instead of --key: store each record under its number, from 1 on.")
+    boolean keyNumber;
+
+    @Option(
             names = "--prefix",
             paramLabel = "TEXT",
             description = "The text with which the key of every record begins.")
@@ -88,6 +93,7 @@ final class ImportFlags {
                             switch (option) {
                                 case KEY -> key;
                                 case KEY_NAMES -> listOf(keyNames ? ImportOptions.ON : null);
+                                case KEY_NUMBER -> listOf(keyNumber ? ImportOptions.ON : null);
                                 case PREFIX -> listOf(prefix);
                                 case HEADER -> listOf(header);
                                 case SEPARATOR -> listOf(separator);
@@ -105,21 +111,22 @@ final class ImportFlags {
     }
 
     /**
-     * Returns the sentences that offer the answers to an error; empty if it has none. The likeliest
-     * answer comes last, as a whole command, which keeps the user's other flags except the token.
+     * Returns the sentences that offer these answers; empty if there are none. The likeliest answer
+     * comes last, as a whole command, which keeps the user's other flags except the token.
      */
-    String advice(@Nullable Throwable error, List<OptionSpec> given, String file) {
-        List<ImportQuestion.Answer> answers = ImportQuestion.answersOf(error);
+    String advice(List<ImportQuestion.Answer> answers, List<OptionSpec> given, String file) {
         if (answers.isEmpty()) {
             return "";
         }
         StringBuilder text = new StringBuilder();
         for (ImportQuestion.Answer other : answers.subList(0, answers.size() - 1)) {
+            String replaced = String.join(" ", flags(toOptions(), other.options()));
             text.append(
-                    " To %s, use %s."
+                    " To %s, use %s%s."
                             .formatted(
                                     other.action(),
-                                    String.join(" ", flags(other.options(), toOptions()))));
+                                    String.join(" ", flags(other.options(), toOptions())),
+                                    replaced.isEmpty() ? "" : " instead of " + replaced));
         }
         List<String> words =
                 new ArrayList<>(flags(answers.getLast().options(), ImportOptions.NONE));

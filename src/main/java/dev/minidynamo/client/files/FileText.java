@@ -5,6 +5,7 @@ import dev.minidynamo.api.KeyLimits;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -23,8 +24,10 @@ final class FileText extends Reader {
     /** A record may be indented, and parsers read ahead. */
     private static final int MAX_RECORD_CHARS = KeyLimits.MAX_VALUE_BYTES + (1 << 20);
 
-    /** Replaces invalid bytes. Unicode reserves this character for such uses within a program. */
-    private static final char INVALID = '\uFDD0';
+    /** Replaces invalid bytes. Valid text has it only as the second half of a surrogate pair. */
+    private static final char INVALID = '\uDC00';
+
+    private static final int SAMPLE_CHARS = 40;
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
@@ -93,6 +96,29 @@ final class FileText extends Reader {
         return hadBackslashBeforeQuote;
     }
 
+    /**
+     * Reads up to the first character that depends on the charset, and returns the text around it.
+     */
+    String sampleBeyondAscii() throws IOException {
+        Reader all = new BufferedReader(decoded);
+        StringBuilder sample = new StringBuilder();
+        boolean found = false;
+        for (int next = all.read();
+                next >= 0 && sample.length() < SAMPLE_CHARS;
+                next = all.read()) {
+            boolean endsLine = next == '\n' || next == '\r';
+            if (found && endsLine) {
+                break;
+            }
+            found |= next > 127;
+            sample.append(next == INVALID ? '?' : (char) next);
+            if (!found) {
+                sample.delete(0, Math.max(0, sample.length() - (endsLine ? 0 : SAMPLE_CHARS / 2)));
+            }
+        }
+        return found ? sample.toString() : "";
+    }
+
     @Override
     public int read(char[] into, int from, int length) throws IOException {
         if (atInvalid) {
@@ -100,7 +126,9 @@ final class FileText extends Reader {
             throw options.has(ImportOption.CHARSET) || !charset.equals(StandardCharsets.UTF_8)
                     ? new InvalidInputException(problem)
                     : new ImportQuestion(
-                            problem,
+                            problem
+                                    + " The option charset names the right one, such as"
+                                    + " windows-1250, ibm850 or shift_jis.",
                             new ImportQuestion.Answer(
                                     "read the charset that Windows and Excel often use",
                                     options.with(ImportOption.CHARSET, "windows-1252")));
@@ -116,11 +144,11 @@ final class FileText extends Reader {
             char next = into[from + i];
             line += next == '\r' || (next == '\n' && previous != '\r') ? 1 : 0;
             hadBackslashBeforeQuote |= next == '"' && previous == '\\';
-            previous = next;
-            if (next == INVALID) {
+            if (next == INVALID && !Character.isHighSurrogate(previous)) {
                 atInvalid = true;
                 count = i;
             }
+            previous = next;
         }
         recordChars += count;
         return mark || (atInvalid && count == 0) ? read(into, from, length) : count;

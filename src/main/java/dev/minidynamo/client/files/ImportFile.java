@@ -8,17 +8,23 @@ import dev.minidynamo.client.bulk.KeyExport;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.core.exc.JacksonIOException;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
 
@@ -31,10 +37,14 @@ public final class ImportFile {
     /** Has the title, the header and the first rows of any usual file. */
     private static final int HEAD_BYTES = 256 << 10;
 
+    /** Enough to rule out most fields that are not unique. */
+    private static final int MAX_FIRST_RECORDS = 2_000;
+
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
     private static final byte[] ZIP = {'P', 'K', 3, 4};
     private static final byte[] OLD_EXCEL = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
 
+    private final byte[] head;
     private final InputStream in;
     private final ImportOptions options;
     private final Charset charset;
@@ -49,7 +59,7 @@ public final class ImportFile {
     public ImportFile(InputStream file, ImportOptions options) throws IOException {
         options.check();
         InputStream unpacked = unpacked(file);
-        byte[] head = readHead(unpacked, options);
+        this.head = readHead(unpacked, options);
         Charset marked = FileText.charsetOf(head);
         this.in = new SequenceInputStream(new ByteArrayInputStream(head), unpacked);
         this.options = options;
@@ -62,7 +72,10 @@ public final class ImportFile {
             throw new IOException("it has zero bytes, so it is not text");
         }
         String start = text.stripLeading();
-        boolean table = options.has(ImportOption.HEADER) && !start.isEmpty();
+        boolean table =
+                !start.isEmpty()
+                        && (options.has(ImportOption.HEADER)
+                                || TableLayout.beginsWithPlainHeader(start, options));
         if (!table && (start.startsWith("```") || start.startsWith("//"))) {
             throw new IOException("it begins with a comment or with Markdown; remove those lines");
         }
@@ -124,7 +137,19 @@ public final class ImportFile {
         if (beginsWith(in, OLD_EXCEL)) {
             throw new IOException("it is a workbook; save the sheet as CSV");
         }
-        return beginsWith(in, GZIP) ? new GZIPInputStream(in) : in;
+        return beginsWith(in, GZIP) ? new GZIPInputStream(alwaysAvailable(in)) : in;
+    }
+
+    /**
+     * Some versions of Java look for a further member of a gzip file only if bytes are available.
+     */
+    private static InputStream alwaysAvailable(InputStream packed) {
+        return new FilterInputStream(packed) {
+            @Override
+            public int available() {
+                return 1;
+            }
+        };
     }
 
     private static boolean beginsWith(InputStream in, byte[] start) throws IOException {
@@ -163,13 +188,16 @@ public final class ImportFile {
         return layout.noun();
     }
 
-    /** Returns the options, completed by a key if that is all that they lack. */
-    public ImportOptions withSuggestedKey() {
-        List<ImportQuestion.Answer> answers =
-                export || !layout.lacksOnlyKey()
-                        ? List.of()
-                        : ImportQuestion.answersOf(layout.question());
-        return answers.isEmpty() ? options : answers.getLast().options();
+    /** Whether a key can be suggested without a guess about anything else. */
+    public boolean lacksOnlyKey() {
+        return !export && layout.lacksOnlyKey();
+    }
+
+    /** Returns the options, completed by the place of the records if there is only one. */
+    public ImportOptions withPlaceOfRecords() {
+        return lacksOnlyKey()
+                ? ImportQuestion.answersOf(layout.question()).getLast().options()
+                : options;
     }
 
     /** Returns what has become of the lines that the {@link #entries} have passed so far. */
@@ -178,11 +206,45 @@ public final class ImportFile {
     }
 
     /** Throws an {@link ImportQuestion} about what the beginning leaves open, such as the key. */
-    public void requireSettled() {
+    public void requireSettled() throws IOException {
         ImportQuestion question = export ? null : layout.question();
-        if (question != null) {
-            throw question;
+        if (question == null) {
+            return;
         }
+        if (fields().stream().anyMatch(name -> name.contains("\uFFFD"))) {
+            // The names may be garbled. Reading past the first such place asks for the charset.
+            var _ =
+                    new FileText(new ByteArrayInputStream(head), charset, options)
+                            .skip(FileText.ofHead(head, charset).indexOf('\uFFFD') + 1L);
+        }
+        throw question;
+    }
+
+    FileText text() {
+        return new FileText(in, charset, options);
+    }
+
+    /** Reads the {@link #fields} of the first valid records, instead of the {@link #entries}. */
+    List<Map<String, String>> firstRecords() throws IOException {
+        requireSettled();
+        List<Map<String, String>> records = new ArrayList<>();
+        Set<String> offered = Set.copyOf(fields());
+        try {
+            RecordReader reader = layout.open(text(), ledger);
+            long bytes = 0;
+            for (RecordReader.Item item = reader.next();
+                    item != null && bytes < HEAD_BYTES && records.size() < MAX_FIRST_RECORDS;
+                    item = reader.next()) {
+                bytes += item.json().length;
+                if (item.flaw() == null) {
+                    item.fields().keySet().retainAll(offered);
+                    records.add(item.fields());
+                }
+            }
+        } catch (InvalidInputException | JacksonIOException | UncheckedIOException e) {
+            // The check reports it, with its place.
+        }
+        return records;
     }
 
     /**
@@ -199,7 +261,7 @@ public final class ImportFile {
                     export
                             ? JsonLineReader.ofExport(in)
                             : new RecordSource(
-                                    layout.open(new FileText(in, charset, options), ledger),
+                                    layout.open(text(), ledger),
                                     options,
                                     maxValueBytes,
                                     fieldNoun(),

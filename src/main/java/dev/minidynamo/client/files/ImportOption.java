@@ -11,6 +11,7 @@ public enum ImportOption {
     ARRAY,
     KEY,
     KEY_NAMES,
+    KEY_NUMBER,
     PREFIX,
     SKIP_INVALID;
 
@@ -21,6 +22,6 @@ public enum ImportOption {
 
     /** Whether it is only on or off. */
     public boolean isSwitch() {
-        return this == KEY_NAMES || this == SKIP_INVALID;
+        return this == KEY_NAMES || this == KEY_NUMBER || this == SKIP_INVALID;
     }
 }

@@ -9,7 +9,9 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * How a file of records becomes keys. What is not given is found out from the file.
@@ -24,6 +26,10 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
 
     /** The value of {@link #headerLine} for a table without a header. */
     static final int NO_HEADER = 0;
+
+    private static final ImportOption[] KEY_OPTIONS = {
+        ImportOption.KEY, ImportOption.KEY_NAMES, ImportOption.KEY_NUMBER
+    };
 
     /** How a table writes a quote within a cell. */
     enum Quotes {
@@ -64,7 +70,26 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
 
     /** Whether the options say where the keys are. Otherwise the file has to be an export. */
     public boolean choosesKeys() {
-        return has(ImportOption.KEY) || has(ImportOption.KEY_NAMES);
+        return !agreesOnKey(NONE);
+    }
+
+    ImportOptions withoutKey() {
+        return without(ImportOption.KEY)
+                .without(ImportOption.KEY_NAMES)
+                .without(ImportOption.KEY_NUMBER);
+    }
+
+    boolean agreesOnKey(ImportOptions other) {
+        return agreesOn(other, KEY_OPTIONS);
+    }
+
+    boolean agreesOn(ImportOptions other, ImportOption... options) {
+        return Stream.of(options)
+                .allMatch(option -> Objects.equals(given.get(option), other.given.get(option)));
+    }
+
+    boolean includes(ImportOptions other) {
+        return given.entrySet().containsAll(other.given.entrySet());
     }
 
     /** Throws an {@link InvalidInputException} if a value is not valid. */
@@ -73,9 +98,10 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
         separator();
         headerLine();
         quotes();
-        if (has(ImportOption.KEY) && has(ImportOption.KEY_NAMES)) {
+        if (Stream.of(KEY_OPTIONS).filter(this::has).count() > 1) {
             throw new InvalidInputException(
-                    "the keys are either fields of the records or their names, but not both.");
+                    "the keys are fields of the records, their names or their numbers; choose"
+                            + " one.");
         }
     }
 

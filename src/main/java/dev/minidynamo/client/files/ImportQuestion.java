@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Thrown if a file can be read in several ways, or only with another option. The message names no
- * option, because the command offers the answers as flags, and the page as buttons.
+ * flag, because the command offers the answers as flags, and the page as buttons, after {@link
+ * ImportAdvice} has tried them.
  */
 public final class ImportQuestion extends InvalidInputException {
 
@@ -18,6 +19,7 @@ public final class ImportQuestion extends InvalidInputException {
      * One way to go on.
      *
      * @param action what it does, such as "skip such records"
+     * @param options if they choose no keys, {@link ImportAdvice} finds a key
      */
     public record Answer(String action, ImportOptions options) {}
 

@@ -1,6 +1,5 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.JsonLineReader;
 import dev.minidynamo.client.files.ImportQuestion.Answer;
 
@@ -11,8 +10,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,13 +23,12 @@ import java.util.stream.Stream;
  */
 final class JsonLayout implements RecordLayout {
 
-    /** Enough to see whether a field is unique. */
-    private static final int MAX_SAMPLES = 2_000;
-
     /** More answers would not fit into a message. */
     private static final int MAX_ANSWERS = 3;
 
-    private final String head;
+    /** The array of a layer of GeoJSON. */
+    private static final String FEATURES = "features";
+
     private final ImportOptions options;
 
     /** The names at the top of the first object. */
@@ -53,7 +49,6 @@ final class JsonLayout implements RecordLayout {
     private final String path;
 
     JsonLayout(String head, ImportOptions options) {
-        this.head = head;
         this.options = options;
         try (JsonParser parser = JsonRecords.JSON.createParser(ObjectReadContext.empty(), head)) {
             alone = parser.nextToken() == JsonToken.START_OBJECT;
@@ -139,10 +134,20 @@ final class JsonLayout implements RecordLayout {
     @Override
     public @Nullable ImportQuestion question() {
         if (options.has(ImportOption.KEY_NAMES)
-                || (options.has(ImportOption.KEY) && options.has(ImportOption.ARRAY))) {
+                || (options.choosesKeys() && options.has(ImportOption.ARRAY))) {
             return null;
         }
+        if (options.has(ImportOption.KEY_NUMBER)) {
+            return candidates().isEmpty() && (names.isEmpty() || !looksLikeNames())
+                    ? null
+                    : new ImportQuestion(
+                            "it is one object, and it is not clear where the records are.",
+                            suggestions(options));
+        }
         List<String> withKey = arraysWithKey();
+        if (options.has(ImportOption.KEY) && withKey.isEmpty() && isGeoJsonLayer()) {
+            return aboutLayer();
+        }
         if (!withKey.isEmpty() && path.isEmpty() && (alone || !hasKey(""))) {
             List<String> places = new ArrayList<>(withKey.stream().limit(MAX_ANSWERS).toList());
             places.addAll(hasKey("") ? List.of("") : List.of());
@@ -165,7 +170,39 @@ final class JsonLayout implements RecordLayout {
                         : "it has the fields "
                                 + RecordSource.names(
                                         fieldsAt(candidates().stream().findFirst().orElse(path)));
-        return new ImportQuestion(lacking + has + ".", suggestions());
+        return new ImportQuestion(lacking + has + ".", suggestions(options.withoutKey()));
+    }
+
+    private boolean isGeoJsonLayer() {
+        return alone
+                && fieldsAt(FEATURES).stream()
+                        .anyMatch(field ->
+                                field.startsWith("geometry.") || field.startsWith("properties."));
+    }
+
+    /** A layer often has a name of its own, while the user means the property of its features. */
+    private ImportQuestion aboutLayer() {
+        ImportOptions features = options.with(ImportOption.ARRAY, FEATURES);
+        ImportOptions byProperty =
+                features.with(
+                        ImportOption.KEY,
+                        options.keyFields().stream().map(field -> "properties." + field).toList());
+        List<Answer> answers = new ArrayList<>();
+        if (hasKey("")) {
+            answers.add(
+                    new Answer(
+                            "store the whole layer as one value",
+                            options.with(ImportOption.ARRAY, JsonRecords.TOP)));
+        }
+        answers.add(new Answer("store each feature", features.withoutKey()));
+        if (RecordSource.hasKey(fieldsAt(FEATURES), byProperty)) {
+            answers.add(new Answer("store each feature", byProperty));
+        }
+        return new ImportQuestion(
+                "it is a layer of GeoJSON, whose features have the fields "
+                        + RecordSource.names(fieldsAt(FEATURES))
+                        + ".",
+                answers);
     }
 
     /** Asks at which of these paths the records are. The first is the likeliest. */
@@ -219,50 +256,27 @@ final class JsonLayout implements RecordLayout {
                 && inner.stream().distinct().count() * 3 <= inner.size() * 2L;
     }
 
-    private List<Answer> suggestions() {
+    private List<Answer> suggestions(ImportOptions chosen) {
         if (looksLikeNames()) {
             return List.of(
                     new Answer(
                             "store each member of the object under its name",
-                            options.without(ImportOption.KEY)
-                                    .with(ImportOption.KEY_NAMES, ImportOptions.ON)));
+                            chosen.withoutKey().with(ImportOption.KEY_NAMES, ImportOptions.ON)));
         }
         if (candidates().isEmpty()) {
-            return suggestion(options, "store each record");
+            return List.of(new Answer("store each record", chosen));
         }
         return candidates().reversed().stream()
-                .flatMap(array ->
-                        suggestion(
-                                options.with(ImportOption.ARRAY, array),
-                                "store each record in \"" + array + "\"")
-                                .stream())
+                .map(array ->
+                        new Answer(
+                                "store each record in \"" + array + "\"",
+                                chosen.with(ImportOption.ARRAY, array)))
                 .toList();
-    }
-
-    private List<Answer> suggestion(ImportOptions chosen, String how) {
-        String array = chosen.text(ImportOption.ARRAY);
-        FileText text =
-                new FileText(
-                        new ByteArrayInputStream(head.getBytes(StandardCharsets.UTF_8)),
-                        StandardCharsets.UTF_8,
-                        ImportOptions.NONE);
-        RecordReader reader = new JsonRecords(text, array, ImportOptions.NONE, new LineLedger());
-        List<Map<String, String>> records = new ArrayList<>();
-        try {
-            for (RecordReader.Item item = reader.next();
-                    item != null && records.size() < MAX_SAMPLES;
-                    item = reader.next()) {
-                records.add(item.fields());
-            }
-        } catch (InvalidInputException e) {
-            // The beginning of the file ends here.
-        }
-        return KeySuggestion.answers(fieldsAt(array), records, chosen, how);
     }
 
     @Override
     public boolean lacksOnlyKey() {
-        return !options.choosesKeys() && suggestions().size() == 1;
+        return !options.choosesKeys() && suggestions(options).size() == 1;
     }
 
     // ---- reading

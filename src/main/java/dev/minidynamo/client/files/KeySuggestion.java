@@ -1,5 +1,9 @@
 package dev.minidynamo.client.files;
 
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.client.files.ImportQuestion.Answer;
+
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -9,8 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Suggests the fields of the key, from the first records of a file. */
-final class KeySuggestion {
+/**
+ * Finds a key that keeps every record. The first records show which fields may do, and the whole
+ * file decides. The number of the record always does.
+ */
+public final class KeySuggestion {
 
     private static final Pattern USUAL_NAME = Pattern.compile("(?i)id|key|code|pk");
 
@@ -20,39 +27,78 @@ final class KeySuggestion {
     /** Bounds the work for a very wide table. */
     private static final int MAX_CANDIDATES = 100;
 
+    /** Each of them can cost a pass over the file. */
+    private static final int MAX_TRIALS = 5;
+
+    /** A longer text, or one of several lines, is of no use as a key. */
+    private static final Pattern USEFUL_TEXT = Pattern.compile("\\P{Cc}{1,200}");
+
+    /** Ends the trial of a key. */
+    private static final class RepeatedKeyException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     private KeySuggestion() {}
 
     /**
-     * Returns the answer that stores each record under fields that are filled and unique, if there
-     * are such; none if the records have no field.
+     * Returns the check of options that lack a key, with the best one.
+     *
+     * @throws ImportQuestion if something else has to be settled first
      */
-    static List<ImportQuestion.Answer> answers(
-            List<String> names,
-            List<Map<String, String>> records,
-            ImportOptions options,
-            String how) {
-        if (names.isEmpty()) {
-            return List.of();
+    public static ImportTrials.Result best(ImportOptions options, ImportTrials trials)
+            throws IOException {
+        ImportOptions numbered = options.with(ImportOption.KEY_NUMBER, ImportOptions.ON);
+        try {
+            ImportTrials.Result all = null;
+            for (List<String> fields : candidates(trials.firstRecords(numbered))) {
+                ImportTrials.Result result = null;
+                try {
+                    result =
+                            trials.check(
+                                    options.with(ImportOption.KEY, fields),
+                                    (_, _, isNew) -> {
+                                        if (!isNew) {
+                                            throw new RepeatedKeyException();
+                                        }
+                                    });
+                    if (result.lost() == 0) {
+                        return result;
+                    }
+                } catch (RepeatedKeyException e) {
+                    continue;
+                } catch (InvalidInputException e) {
+                    // The check with numbers shows whether the key is at fault, or the file.
+                }
+                all = all == null ? trials.check(numbered) : all;
+                if (result != null && result.lost() == all.lost()) {
+                    return result;
+                }
+            }
+            return all == null ? trials.check(numbered) : all;
+        } catch (ImportQuestion question) {
+            throw new ImportQuestion(
+                    question.sentence(),
+                    ImportQuestion.answersOf(question).stream()
+                            .map(answer ->
+                                    new Answer(
+                                            answer.action(),
+                                            answer.options().without(ImportOption.KEY_NUMBER)))
+                            .toList());
         }
-        List<String> fields = fields(names, records);
-        ImportOptions chosen =
-                options.without(ImportOption.KEY_NAMES).with(ImportOption.KEY, fields);
-        return List.of(
-                new ImportQuestion.Answer(how + " under " + RecordSource.names(fields), chosen));
     }
 
-    private static List<String> fields(List<String> names, List<Map<String, String>> records) {
-        List<String> candidates =
-                names.stream()
+    private static List<List<String>> candidates(List<Map<String, String>> records) {
+        List<String> filled =
+                records.stream()
+                        .limit(1)
+                        .flatMap(first -> first.keySet().stream())
                         .sorted(Comparator.comparing(name -> !isUsualName(name)))
                         .limit(MAX_CANDIDATES)
-                        .toList();
-        List<String> filled =
-                candidates.stream()
+                        .filter(name -> USEFUL_TEXT.matcher(name).matches())
                         .filter(name ->
                                 records.stream()
-                                        .noneMatch(
-                                                record -> record.getOrDefault(name, "").isBlank()))
+                                        .map(record -> record.getOrDefault(name, "").strip())
+                                        .allMatch(USEFUL_TEXT.asMatchPredicate()))
                         .toList();
         Stream<List<String>> single = filled.stream().map(List::of);
         Stream<List<String>> leading =
@@ -60,8 +106,8 @@ final class KeySuggestion {
                         .mapToObj(count -> filled.subList(0, count));
         return Stream.concat(single, leading)
                 .filter(fields -> isUnique(fields, records))
-                .findFirst()
-                .orElseGet(() -> List.of((filled.isEmpty() ? candidates : filled).getFirst()));
+                .limit(MAX_TRIALS)
+                .toList();
     }
 
     static boolean isUsualName(String name) {

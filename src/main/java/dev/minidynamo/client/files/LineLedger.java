@@ -54,6 +54,14 @@ public final class LineLedger {
         return tallies.containsKey(reason);
     }
 
+    long count(Reason reason) {
+        return tallies.getOrDefault(reason, new Tally(0, 0)).count;
+    }
+
+    String describe(Reason reason) {
+        return reason.words + ": " + count(reason);
+    }
+
     /** Returns the tallies by the names of their fields in JSON. */
     public Map<String, Tally> byField() {
         Map<String, Tally> fields = new LinkedHashMap<>();
@@ -71,10 +79,9 @@ public final class LineLedger {
                 || !EnumSet.of(Reason.HEADER, Reason.EMPTY).containsAll(tallies.keySet())) {
             tallies.forEach((reason, tally) ->
                     sentences.add(
-                            "%s: %d, %s line %d."
+                            "%s, %s line %d."
                                     .formatted(
-                                            reason.words,
-                                            tally.count,
+                                            describe(reason),
                                             tally.count == 1 ? "at" : "the first at",
                                             tally.firstLine)));
         }

@@ -32,6 +32,8 @@ final class RecordSource implements KeySource {
     /** What the file calls a field. */
     private final String noun;
 
+    private long entries;
+
     RecordSource(
             RecordReader records,
             ImportOptions options,
@@ -56,21 +58,32 @@ final class RecordSource implements KeySource {
             try {
                 KeyLine entry = toEntry(record);
                 ledger.add(LineLedger.Reason.FILLED_UP, line(), record.filledUp() ? 1 : 0);
+                entries++;
                 return entry;
             } catch (ImportQuestion question) {
                 throw question;
             } catch (InvalidInputException invalid) {
                 if (!options.has(ImportOption.SKIP_INVALID)) {
-                    throw new ImportQuestion(
-                            invalid.sentence(),
-                            new ImportQuestion.Answer(
-                                    "skip such records",
-                                    options.with(ImportOption.SKIP_INVALID, ImportOptions.ON)));
+                    throw aboutInvalid(record, invalid);
                 }
                 ledger.add(LineLedger.Reason.INVALID, line(), 1);
             }
         }
         return null;
+    }
+
+    private ImportQuestion aboutInvalid(RecordReader.Item record, InvalidInputException invalid) {
+        List<ImportQuestion.Answer> answers = new ArrayList<>();
+        if (options.has(ImportOption.KEY)
+                && record.flaw() == null
+                && record.json().length <= maxValueBytes) {
+            answers.add(new ImportQuestion.Answer("store each record", options.withoutKey()));
+        }
+        answers.add(
+                new ImportQuestion.Answer(
+                        "skip such records",
+                        options.with(ImportOption.SKIP_INVALID, ImportOptions.ON)));
+        return new ImportQuestion(invalid.sentence(), answers);
     }
 
     private RecordReader.@Nullable Item read() throws IOException {
@@ -94,6 +107,8 @@ final class RecordSource implements KeySource {
         StringJoiner key = new StringJoiner("/", options.text(ImportOption.PREFIX), "");
         if (record.name() != null) {
             key.add(record.name());
+        } else if (options.has(ImportOption.KEY_NUMBER)) {
+            key.add(String.valueOf(entries + 1));
         }
         for (String field : options.keyFields()) {
             key.add(textOf(record, field));
@@ -152,7 +167,7 @@ final class RecordSource implements KeySource {
                                 .toList();
                 answers.addFirst(
                         new ImportQuestion.Answer(
-                                "take \"" + name + "\"", options.with(ImportOption.KEY, fields)));
+                                "store each record", options.with(ImportOption.KEY, fields)));
             }
             throw new ImportQuestion(
                     "\"%s\" can mean %s.".formatted(wanted, names(alike)), answers);

@@ -8,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,9 +22,10 @@ import java.util.stream.Stream;
 /**
  * The separator and the header of a table.
  *
- * <p>The shape of the first rows says which of them can be the header: the first row of the table,
- * or one beside it. The columns of the key only choose among these. If they are somewhere else, or
- * the choice is doubtful, the user is asked.
+ * <p>If a table is regular and its first row names the key, that row is the header. For other
+ * files, the shape of the first rows says which of them can be the header: the first row of the
+ * table, or one beside it. The columns of the key only choose among these. If they are somewhere
+ * else, or the choice is doubtful, the user is asked.
  */
 final class TableLayout implements RecordLayout {
 
@@ -35,6 +34,8 @@ final class TableLayout implements RecordLayout {
     /** Excel obeys this first line. */
     private static final Pattern DECLARED =
             Pattern.compile("\"?sep=(.)\"?[\r\n]", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern AFTER_LINE_END = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
 
     /**
      * One way to read the table.
@@ -74,19 +75,25 @@ final class TableLayout implements RecordLayout {
                     .toList();
         }
 
-        List<Answer> suggestion(ImportOptions options, String how) {
-            List<String> names = names();
+        /**
+         * Whether the header is the first row of a regular table. One column is regular with any
+         * separator that it lacks, so only the comma counts there.
+         */
+        boolean isRegular() {
+            return (sample.isGrid() || (sample.regular() && sample.separator() == ','))
+                    && sample.rows().getFirst().equals(header);
+        }
+
+        /** Whether half of the rows below the header have several cells, without repeating it. */
+        boolean hasRowsBelow() {
             List<String> cells = cells();
-            List<Map<String, String>> records = new ArrayList<>();
-            for (Row row : sample.from(line() + 1).rows()) {
-                if (!TableRecords.isStray(row, names.size()) && !row.stripped().equals(cells)) {
-                    Map<String, String> record = new HashMap<>();
-                    IntStream.range(0, Math.min(names.size(), row.cells().size()))
-                            .forEach(i -> record.put(names.get(i), row.cells().get(i)));
-                    records.add(record);
-                }
-            }
-            return KeySuggestion.answers(fields(), records, options, how);
+            List<Row> below = sample.from(line() + 1).rows();
+            return 2
+                            * below.stream()
+                                    .map(Row::stripped)
+                                    .filter(row -> row.size() > 1 && !row.equals(cells))
+                                    .count()
+                    >= Math.max(1, below.size());
         }
     }
 
@@ -117,6 +124,13 @@ final class TableLayout implements RecordLayout {
         this.reading = withKey.isEmpty() ? byShape() : withKey.getFirst();
     }
 
+    /** Whether a text is a table, even if its first name begins as JSON or a comment does. */
+    static boolean beginsWithPlainHeader(String head, ImportOptions options) {
+        String line = head.lines().findFirst().orElse("");
+        return !line.contains("\"")
+                && RecordSource.hasKey(List.of(line.split("[,;\t|]", -1)), options);
+    }
+
     private boolean isHeaderless() {
         return Objects.equals(options.headerLine(), ImportOptions.NO_HEADER);
     }
@@ -127,13 +141,28 @@ final class TableLayout implements RecordLayout {
         Optional<TableSample> regular =
                 samples.stream()
                         .filter(sample ->
-                                isHeaderless() ? sample.splitsMostRows() : hasColumns(sample))
+                                sample.isGrid()
+                                        || (isHeaderless()
+                                                ? sample.splitsMostRows()
+                                                : hasColumns(sample)))
                         .max(
-                                Comparator.comparingLong(TableSample::regularRows)
+                                Comparator.comparing(TableSample::isGrid)
+                                        .thenComparingLong(TableSample::regularRows)
                                         .thenComparingInt(TableSample::widest));
         TableSample sample = regular.orElseGet(this::asOneColumn);
         List<Row> headers = isHeaderless() ? List.of() : possibleHeaders(sample, regular.isEmpty());
-        return new Reading(sample, headers.isEmpty() ? null : headers.getFirst());
+        if (headers.isEmpty()) {
+            return new Reading(sample, null);
+        }
+        // A first row such as "# of staff,town" is no remark if only data follows it.
+        Row first = sample.rows().getFirst();
+        Row likeliest = headers.getFirst();
+        boolean onlyDataFollows =
+                !first.equals(likeliest)
+                        && sample.isGrid()
+                        && first.isFull()
+                        && sample.looksLikeData(likeliest);
+        return new Reading(sample, onlyDataFollows ? first : likeliest);
     }
 
     /** A list in which one name has a comma is still one column. */
@@ -186,8 +215,37 @@ final class TableLayout implements RecordLayout {
         if (isHeaderless()) {
             return List.of();
         }
-        List<Reading> found = samples.stream().flatMap(sample -> withKey(sample, false)).toList();
-        return found.isEmpty() ? withKey(asOneColumn(), true).toList() : found;
+        List<Reading> regular =
+                samples.stream()
+                        .filter(TableSample::regular)
+                        .map(sample -> new Reading(sample, sample.rows().getFirst()))
+                        .filter(one -> one.isRegular() && RecordSource.hasKey(one.names(), options))
+                        .toList();
+        List<Reading> grids =
+                regular.stream()
+                        .filter(one -> one.sample.isGrid())
+                        .map(this::belowPaddedTitle)
+                        .toList();
+        if (!grids.isEmpty()) {
+            return grids;
+        }
+        // With the wrong separator, a table below the title "Code" looks like one regular column.
+        List<Reading> found =
+                samples.stream()
+                        .flatMap(sample -> withKey(sample, false))
+                        .filter(one -> regular.isEmpty() || one.hasRowsBelow())
+                        .toList();
+        if (!found.isEmpty()) {
+            return found;
+        }
+        return regular.isEmpty() ? withKey(asOneColumn(), true).toList() : regular;
+    }
+
+    /** A spreadsheet saves the title "Code" as "Code;;", which names the key only by chance. */
+    private Reading belowPaddedTitle(Reading first) {
+        return first.sample.rows().getFirst().isFull()
+                ? first
+                : withKey(first.sample, false).findFirst().orElse(first);
     }
 
     private Stream<Reading> withKey(TableSample sample, boolean oneColumn) {
@@ -216,7 +274,10 @@ final class TableLayout implements RecordLayout {
                 && !Objects.equals(options.headerLine(), reading.line())) {
             return new ImportQuestion(
                     "line " + options.headerLine() + " is empty, or its quotes are not closed.",
-                    headerAt(reading.line()));
+                    headerAt(reading.line(), options));
+        }
+        if (withKey.size() == 1 && reading.isRegular()) {
+            return null;
         }
         TableSample rival = rivalSeparator();
         if (rival != null) {
@@ -225,6 +286,9 @@ final class TableLayout implements RecordLayout {
                             .formatted(reading.sample.separatorName(), rival.separatorName()),
                     separatedBy(rival),
                     separatedBy(reading.sample));
+        }
+        if (options.has(ImportOption.KEY_NUMBER) && !mayLackHeader(reading)) {
+            return null;
         }
         if (isHeaderless()
                 ? options.has(ImportOption.KEY)
@@ -239,6 +303,12 @@ final class TableLayout implements RecordLayout {
                                 !isHeaderless() && RecordSource.hasKey(row.stripped(), options))
                         .findFirst()
                         .orElse(null));
+    }
+
+    private boolean mayLackHeader(Reading usual) {
+        return !options.has(ImportOption.HEADER)
+                && usual.header != null
+                && usual.sample.looksLikeData(usual.header);
     }
 
     private boolean isColumn(String field) {
@@ -304,28 +374,27 @@ final class TableLayout implements RecordLayout {
                                         + "; its columns are ");
         text.append(RecordSource.names(usual.fields()))
                 .append(usual.header == null ? "." : ", in line " + usual.line() + ".");
-        List<Answer> answers = new ArrayList<>(usual.suggestion(options, "store each record"));
+        ImportOptions open = options.without(ImportOption.KEY).without(ImportOption.KEY_NAMES);
+        boolean data = mayLackHeader(usual);
+        List<Answer> answers = new ArrayList<>();
+        answers.add(data ? headerAt(usual.line(), open) : new Answer("store each record", open));
         if (usual.header != null && !options.has(ImportOption.HEADER) && withCell == null) {
-            boolean data = usual.sample.looksLikeData(usual.header);
             text.append(data ? " That line looks like a row, and not like a header." : "");
-            answers.addAll(
-                    data ? answers.size() : 0,
-                    new Reading(usual.sample, null)
-                            .suggestion(
-                                    options.with(ImportOption.HEADER, "none"),
-                                    "read it without a header, and store each row"));
+            answers.add(
+                    data ? 1 : 0,
+                    new Answer("read it without a header", open.with(ImportOption.HEADER, "none")));
         }
         if (withCell != null) {
             text.append(
                     " Line "
                             + withCell.line()
                             + " has such a cell, but is not where the table begins.");
-            answers.addFirst(headerAt(withCell.line()));
+            answers.addFirst(headerAt(withCell.line(), options));
         }
         return new ImportQuestion(text.toString(), answers);
     }
 
-    private Answer headerAt(int line) {
+    private static Answer headerAt(int line, ImportOptions options) {
         return new Answer(
                 "read line " + line + " as the header",
                 options.with(ImportOption.HEADER, String.valueOf(line)));
@@ -343,7 +412,7 @@ final class TableLayout implements RecordLayout {
         boolean headerIsClear =
                 options.has(ImportOption.HEADER)
                         ? Objects.equals(options.headerLine(), reading.line())
-                        : reading.header != null && !reading.sample.looksLikeData(reading.header);
+                        : !mayLackHeader(reading);
         return !options.choosesKeys()
                 && headerIsClear
                 && !reading.sample.rows().isEmpty()
@@ -386,11 +455,38 @@ final class TableLayout implements RecordLayout {
                         options.quotes(),
                         hasBlankAfterSeparator());
         return new TableRecords(
-                text, rows, reading.sample, reading.cells(), reading.names(), options, ledger);
+                text,
+                rows,
+                reading.sample,
+                reading.cells(),
+                reading.names(),
+                expectsRemarks(),
+                options,
+                ledger);
+    }
+
+    /**
+     * Whether even a complete row that begins with "# " is a remark. It never is in a regular
+     * table. In another file, it takes a remark at the top, or a user who expects invalid rows.
+     */
+    private boolean expectsRemarks() {
+        return !reading.isRegular()
+                && (options.has(ImportOption.SKIP_INVALID)
+                        || reading.sample.rows().getFirst().isRemark(reading.names().size()));
     }
 
     /** Whether the header is written as in {@code a, b}, so that the blank separates too. */
     private boolean hasBlankAfterSeparator() {
+        Row header = reading.header;
+        if (header == null) {
+            return false;
+        }
+        String written =
+                AFTER_LINE_END
+                        .splitAsStream(head)
+                        .skip(header.line() - 1L)
+                        .limit(header.lines())
+                        .collect(Collectors.joining());
         String names =
                 reading.cells().stream()
                         .map(Pattern::quote)
@@ -399,6 +495,6 @@ final class TableLayout implements RecordLayout {
                                         "\"? *"
                                                 + Pattern.quote(reading.sample.separator() + " ")
                                                 + " *\"?"));
-        return reading.cells().size() > 1 && Pattern.compile(names).matcher(head).find();
+        return reading.cells().size() > 1 && Pattern.compile(names).matcher(written).find();
     }
 }

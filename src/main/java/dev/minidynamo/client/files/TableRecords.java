@@ -1,5 +1,6 @@
 package dev.minidynamo.client.files;
 
+import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.JsonCopy;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.files.ImportQuestion.Answer;
@@ -12,10 +13,14 @@ import tools.jackson.core.JsonGenerator;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads the rows of a table as objects, whose fields are named by the header. All cells are texts.
@@ -25,9 +30,6 @@ final class TableRecords implements RecordReader {
     /** A cell that is alone in its line is a key if it is one word, and otherwise a remark. */
     private static final Pattern WORD = Pattern.compile("\\s*[\\p{L}\\p{N}]\\S*\\s*");
 
-    /** The last line that the clients of databases print. */
-    private static final Pattern ROW_COUNT = Pattern.compile("\\(\\d+ rows?( affected)?\\)");
-
     private final FileText text;
     private final TableRows rows;
     private final TableSample sample;
@@ -35,12 +37,17 @@ final class TableRecords implements RecordReader {
     /** The cells of the header; none if the table has no header. */
     private final List<String> header;
 
+    /** The cells of the header in their {@link #plain} form. */
+    private final Set<String> plainHeader;
+
     private final List<String> names;
+    private final boolean expectsRemarks;
     private final ImportOptions options;
     private final LineLedger ledger;
 
     /**
      * @param rows begins with the header, if there is one
+     * @param expectsRemarks whether a row with the right number of cells can be a remark
      */
     TableRecords(
             FileText text,
@@ -48,13 +55,16 @@ final class TableRecords implements RecordReader {
             TableSample sample,
             List<String> header,
             List<String> names,
+            boolean expectsRemarks,
             ImportOptions options,
             LineLedger ledger) {
         this.text = text;
         this.rows = rows;
         this.sample = sample;
         this.header = header;
+        this.plainHeader = header.stream().map(TableRecords::plain).collect(Collectors.toSet());
         this.names = names;
+        this.expectsRemarks = expectsRemarks;
         this.options = options;
         this.ledger = ledger;
     }
@@ -130,7 +140,9 @@ final class TableRecords implements RecordReader {
         boolean swallowsTabs =
                 sample.separator() == '\t'
                         && row.cells().stream().anyMatch(cell -> cell.contains("\t"));
-        boolean backslashes = row.cells().stream().anyMatch(cell -> cell.contains("\\\""));
+        boolean backslashes =
+                row.cells().size() != names.size()
+                        && row.cells().stream().anyMatch(cell -> cell.contains("\\\""));
         if (swallowsTabs || backslashes) {
             List<Answer> answers = new ArrayList<>(otherQuotes(options, backslashes, swallowsTabs));
             answers.addFirst(
@@ -151,20 +163,61 @@ final class TableRecords implements RecordReader {
                 && row.stripped().equals(header);
     }
 
-    /** Whether a row is a remark or the like in a table of so many columns. */
-    static boolean isStray(Row row, int columns) {
-        String first = row.cells().getFirst();
-        return row.isRemark(columns)
-                || (row.cells().size() == 1
-                        && (columns > 1
-                                ? !WORD.matcher(first).matches()
-                                : ROW_COUNT.matcher(first).matches()));
+    /** Returns a name without what differs between files: case, blanks, and a byte order mark. */
+    private static String plain(String cell) {
+        String name = cell.startsWith("\uFEFF") ? cell.substring(1).replace("\"", "") : cell;
+        return name.strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether a row has all names of the header, or most of them and another length. */
+    private boolean isOtherHeader(Row row) {
+        List<String> cells = row.cells();
+        boolean sameLength = cells.size() == header.size();
+        if (header.isEmpty() || (sameLength && !plainHeader.contains(plain(cells.getFirst())))) {
+            return false;
+        }
+        Set<String> shared = new HashSet<>();
+        for (String cell : cells) {
+            if (plainHeader.contains(plain(cell))) {
+                shared.add(plain(cell));
+            }
+        }
+        boolean all = shared.equals(plainHeader);
+        shared.remove("");
+        return shared.size() > 1
+                && (sameLength ? all : 2 * shared.size() > Math.min(cells.size(), header.size()));
+    }
+
+    /** Skipping a header with another order would give the cells below it wrong names. */
+    private void requireSameOrder(Row row) {
+        for (int i = 0; i < Math.min(row.length(), header.size()); i++) {
+            if (!plain(row.cells().get(i)).equals(plain(header.get(i)))) {
+                throw new InvalidInputException(
+                        "the row has names of the header in another order: %s. If a second table begins here, import each table by itself. If it is a record, set the option header to none."
+                                .formatted(RecordSource.names(row.stripped())));
+            }
+        }
+    }
+
+    /** Whether a row is a remark or the like. */
+    private boolean isStray(Row row) {
+        if (row.cells().size() == names.size()) {
+            return expectsRemarks && row.isRemark(names.size());
+        }
+        return row.isRemark(names.size())
+                || (row.cells().size() == 1 && !WORD.matcher(row.cells().getFirst()).matches());
     }
 
     private @Nullable String flawOf(Row row) {
-        if (isStray(row, names.size())) {
+        if (isStray(row)) {
             return "\"%s\" is not a row of the table."
                     .formatted(ValueTextDecoder.truncate(row.cells().getFirst(), 80));
+        }
+        if (isOtherHeader(row)) {
+            requireSameOrder(row);
+            return "the row repeats names of the header: "
+                    + RecordSource.names(row.stripped())
+                    + ".";
         }
         if (!header.isEmpty() && row.length() > names.size()) {
             return "the row has %d cells, and the header has %d. A cell that contains %s needs quotes."

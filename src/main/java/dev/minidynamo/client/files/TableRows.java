@@ -45,6 +45,10 @@ final class TableRows {
             return (int) cells.stream().filter(cell -> !cell.isBlank()).count();
         }
 
+        boolean isFull() {
+            return filled() == cells.size();
+        }
+
         /** Returns the number of cells up to the last one that is not blank. */
         int length() {
             int length = cells.size();

@@ -3,6 +3,7 @@ package dev.minidynamo.client.files;
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.client.files.TableRows.Row;
 
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +17,19 @@ import java.util.stream.Stream;
 /**
  * The first rows of a table that are not empty, as one separator splits them. Its methods judge
  * their shape, and know nothing of the key.
+ *
+ * @param regular whether the quotes of all rows are valid, and all have the same number of cells
  */
-record TableSample(char separator, List<Row> rows) {
+record TableSample(char separator, List<Row> rows, boolean regular) {
 
-    /** Enough rows to get past long remarks, and to see whether a column is unique. */
+    /** Enough rows to get past long remarks. */
     private static final int MAX_ROWS = 2_000;
 
     /** Each of them costs a pass over the beginning of the file. */
     private static final int MAX_UNREADABLE_ROWS = 20;
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+    private static final Pattern YEAR = Pattern.compile("(1[7-9]|20)[0-9]{2}");
     private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
 
     /**
@@ -34,9 +38,10 @@ record TableSample(char separator, List<Row> rows) {
     static TableSample of(String head, boolean complete, char separator, ImportOptions options) {
         int line = Math.max(1, Objects.requireNonNullElse(options.headerLine(), 1));
         List<Row> rows = new ArrayList<>();
+        boolean valid = true;
         for (int unreadable = 0; unreadable < MAX_UNREADABLE_ROWS; unreadable++) {
-            TableRows reader =
-                    new TableRows(new StringReader(head), line, separator, options.quotes(), true);
+            StringReader text = new StringReader(head);
+            TableRows reader = new TableRows(text, line, separator, options.quotes(), true);
             try {
                 for (Row row = reader.next();
                         row != null && rows.size() < MAX_ROWS;
@@ -47,6 +52,14 @@ record TableSample(char separator, List<Row> rows) {
                 }
                 break;
             } catch (TableRows.BadQuotesException | InvalidInputException e) {
+                if (!complete
+                        && valid
+                        && haveSameLength(rows)
+                        && rows.getFirst().cells().size() > 1
+                        && isAtEnd(text)) {
+                    return new TableSample(separator, rows, true); // cut off within quotes
+                }
+                valid = false;
                 // The quotes belong to another separator, or the reader of the records reports
                 // them.
                 line = reader.line() + 1;
@@ -55,12 +68,30 @@ record TableSample(char separator, List<Row> rows) {
         if (!complete && rows.size() > 1) {
             rows.removeLast();
         }
-        return new TableSample(separator, rows);
+        return new TableSample(separator, rows, valid && haveSameLength(rows));
+    }
+
+    private static boolean haveSameLength(List<Row> rows) {
+        return rows.stream().map(row -> row.cells().size()).distinct().count() == 1;
+    }
+
+    private static boolean isAtEnd(StringReader text) {
+        try {
+            return text.read() < 0;
+        } catch (IOException closedAtItsEnd) {
+            return true;
+        }
+    }
+
+    /** Whether the rows are regular, and have several cells. */
+    boolean isGrid() {
+        return regular && splitRows().findAny().isPresent();
     }
 
     /** Returns the rows from a line on. */
     TableSample from(int line) {
-        return new TableSample(separator, rows.stream().filter(row -> row.line() >= line).toList());
+        return new TableSample(
+                separator, rows.stream().filter(row -> row.line() >= line).toList(), regular);
     }
 
     private Stream<Row> splitRows() {
@@ -131,7 +162,8 @@ record TableSample(char separator, List<Row> rows) {
 
     /**
      * Whether a row is like those below it, and so probably no header: one of its cells returns in
-     * its column, or has digits like the others there, and no word stands above numbers.
+     * its column, or has digits like the others there, and no word stands above numbers. A year
+     * above other numbers is a name.
      */
     boolean looksLikeData(Row row) {
         List<String> own = row.stripped();
@@ -162,7 +194,11 @@ record TableSample(char separator, List<Row> rows) {
                     && numbers.size() == others.size()) {
                 return false;
             }
-            alike |= others.contains(cell) || numbers.contains(pattern(cell));
+            boolean namesYear =
+                    YEAR.matcher(cell).matches()
+                            && others.stream().filter(YEAR.asMatchPredicate()).count() * 2
+                                    <= others.size();
+            alike |= !namesYear && (others.contains(cell) || numbers.contains(pattern(cell)));
         }
         return alike;
     }

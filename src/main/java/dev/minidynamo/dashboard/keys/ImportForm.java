@@ -6,6 +6,7 @@ import dev.minidynamo.client.files.ImportOptions;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
 
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +41,13 @@ public record ImportForm(
                                     .filter(value ->
                                             !value.isEmpty() || option == ImportOption.PREFIX)
                                     .toList());
+        }
+        if (options.has(ImportOption.KEY_NUMBER)) {
+            // The form always sends it; it counts if the first list names no field.
+            boolean hasOtherKey =
+                    StringUtils.hasLength(fields.getFirst(nameOf(ImportOption.KEY)))
+                            || options.has(ImportOption.KEY_NAMES);
+            options = options.without(hasOtherKey ? ImportOption.KEY_NUMBER : ImportOption.KEY);
         }
         return new ImportForm(
                 Objects.requireNonNullElse(fields.getFirst("upload"), ""),
@@ -84,9 +92,13 @@ public record ImportForm(
                 .collect(Collectors.joining());
     }
 
-    /** Whether any option is set beyond the key's fields and the prefix. */
+    /** Whether any option is set beyond the key's fields or number and the prefix. */
     public boolean readsInOwnWay() {
-        return !options.without(ImportOption.KEY).without(ImportOption.PREFIX).given().isEmpty();
+        return !options.without(ImportOption.KEY)
+                .without(ImportOption.KEY_NUMBER)
+                .without(ImportOption.PREFIX)
+                .given()
+                .isEmpty();
     }
 
     /** Returns a text that is equal for two forms if they read the file in the same way. */

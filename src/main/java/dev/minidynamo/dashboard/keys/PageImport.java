@@ -13,6 +13,7 @@ import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOption;
 import dev.minidynamo.client.files.ImportQuestion;
+import dev.minidynamo.client.files.ImportTrials;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
 
@@ -161,21 +162,19 @@ public class PageImport {
             file = new ImportFile(upload.open(_ -> {}), form.options());
             form = completed(form, file, upload.name());
             file = form.equals(given) ? file : new ImportFile(upload.open(_ -> {}), form.options());
-            file.requireSettled();
             UploadCheck check =
                     upload.checkWith(
                             new UploadCheck.Input(form.options(), form.keepsExisting(), limits()),
                             checks);
-            ImportCheck result = check.await(patience);
-            if (result != null && result.entries() == 0) {
+            ImportTrials.Result result = check.await(patience);
+            if (result == null) {
+                return new Preview(form, file, null, null, check.percent());
+            }
+            if (result.check().entries() == 0) {
                 throw new InvalidInputException("the file has no entries.");
             }
-            return new Preview(
-                    form,
-                    file,
-                    null,
-                    result == null ? null : plan(form, check.folders(), result),
-                    check.percent());
+            form = form.with(result.options());
+            return new Preview(form, file, null, plan(form, check.folders(), result.check()), 100);
         } catch (InvalidInputException e) {
             return new Preview(form, file, Problem.of(e.sentence(), e), null, 0);
         } catch (IOException e) {
@@ -183,14 +182,14 @@ public class PageImport {
         }
     }
 
-    /** Suggests a key and a prefix for a file of records. */
+    /** Suggests the place of the records and a prefix. The check finds the key. */
     private static ImportForm completed(ImportForm form, ImportFile file, String fileName) {
         if (file.isExport()) {
             return form;
         }
         String folder = fileName.replaceFirst("(\\.\\w+)?(\\.gz)?$", "") + "/";
         return form.with(
-                file.withSuggestedKey()
+                file.withPlaceOfRecords()
                         .with(
                                 ImportOption.PREFIX,
                                 Objects.requireNonNullElse(form.prefix(), folder)));

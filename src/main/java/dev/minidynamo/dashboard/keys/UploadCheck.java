@@ -3,24 +3,32 @@ package dev.minidynamo.dashboard.keys;
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.files.ImportCheck;
+import dev.minidynamo.client.files.ImportAdvice;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOption;
 import dev.minidynamo.client.files.ImportOptions;
+import dev.minidynamo.client.files.ImportQuestion;
+import dev.minidynamo.client.files.ImportTrials;
+import dev.minidynamo.client.files.KeySuggestion;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** One pass over a whole uploaded file, which stores nothing. It runs in the background. */
+/**
+ * Checks a whole uploaded file in the background, finds a key for it, and tries the answers to its
+ * questions.
+ */
 final class UploadCheck {
 
     /** All that the result depends on. */
@@ -28,42 +36,60 @@ final class UploadCheck {
 
     private final Uploads.Upload upload;
     private final Input input;
-    private final FileFolders folders;
-    private final FutureTask<ImportCheck> work = new FutureTask<>(this::run);
+    private FileFolders folders;
+    private final FutureTask<ImportTrials.Result> work = new FutureTask<>(this::run);
     private volatile long bytesRead;
 
     UploadCheck(Uploads.Upload upload, Input input, Executor threads) {
         this.upload = upload;
         this.input = input;
-        this.folders =
-                new FileFolders(
-                        FileFolders.text(
-                                input.options
-                                        .text(ImportOption.PREFIX)
-                                        .getBytes(StandardCharsets.UTF_8)),
-                        input.limits);
+        this.folders = noFolders(input);
         threads.execute(work);
     }
 
-    private ImportCheck run() throws IOException {
-        ImportFile file =
-                new ImportFile(
-                        upload.open(position -> {
-                            bytesRead = position;
-                            if (work.isCancelled()) {
-                                throw new CancellationException();
-                            }
-                        }),
-                        input.options);
-        return ImportCheck.of(
-                file.entries(_ -> true, input.limits.maxValueBytes()),
-                file.ledger(),
-                input.keepsExisting,
-                folders::add);
+    private static FileFolders noFolders(Input input) {
+        byte[] prefix = input.options.text(ImportOption.PREFIX).getBytes(StandardCharsets.UTF_8);
+        return new FileFolders(FileFolders.text(prefix), input.limits);
     }
 
-    Input input() {
-        return input;
+    private InputStream open() {
+        return upload.open(position -> {
+            bytesRead = position;
+            if (work.isCancelled()) {
+                throw new CancellationException();
+            }
+        });
+    }
+
+    private ImportTrials.Result run() throws IOException {
+        ImportOptions options = input.options;
+        ImportTrials trials =
+                new ImportTrials(
+                        this::open,
+                        input.limits.maxValueBytes(),
+                        input.keepsExisting,
+                        () -> {
+                            folders = noFolders(input);
+                            return folders::add;
+                        });
+        try {
+            boolean findsKey =
+                    !options.choosesKeys() && new ImportFile(open(), options).lacksOnlyKey();
+            return trials.check(findsKey ? KeySuggestion.best(options, trials).options() : options);
+        } catch (ImportQuestion question) {
+            throw ImportAdvice.tried(question, options, trials);
+        }
+    }
+
+    /** Whether this is the check of these choices, which may include the key that it has found. */
+    boolean covers(Input other) {
+        return input.equals(other)
+                || (work.state() == Future.State.SUCCESS
+                        && other.equals(
+                                new Input(
+                                        work.resultNow().options(),
+                                        input.keepsExisting,
+                                        input.limits)));
     }
 
     /** An interrupt would close the file, so the pass ends at its next read. */
@@ -79,7 +105,7 @@ final class UploadCheck {
      * Waits for the result, and throws what the pass has thrown. Returns null if it takes longer,
      * or if a check with other choices has replaced this one.
      */
-    @Nullable ImportCheck await(Duration patience) throws IOException {
+    ImportTrials.@Nullable Result await(Duration patience) throws IOException {
         try {
             return work.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | CancellationException notYet) {

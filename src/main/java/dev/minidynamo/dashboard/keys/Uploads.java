@@ -90,7 +90,7 @@ public class Uploads {
          * Returns the check of this file with these choices. It replaces one with other choices.
          */
         synchronized UploadCheck checkWith(UploadCheck.Input input, Executor threads) {
-            if (check != null && check.input().equals(input)) {
+            if (check != null && check.covers(input)) {
                 return check;
             }
             if (check != null) {

@@ -33,12 +33,12 @@ import java.util.stream.Stream;
 
 /**
  * An import of a random file stores nothing and advises a command, or it gives exactly the records
- * and accounts for each line. {@code -Dimport.seeds} sets the number of files.
+ * and accounts for each line. {@code -Dimport.seeds} sets the number of files, and {@code
+ * -Dimport.firstSeed} chooses others.
  */
 @Tag("slow")
 class ImportAccountsTest extends CommandLineFixture {
 
-    private static final int MAX_QUESTIONS = 4;
     private static final Pattern WORD = Pattern.compile("(?:[^ ']|'[^']*')+");
 
     private static TestNode node;
@@ -59,7 +59,8 @@ class ImportAccountsTest extends CommandLineFixture {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("import.seeds", 150));
+        long first = Long.getLong("import.firstSeed", 0);
+        return LongStream.range(first, first + Long.getLong("import.seeds", 150));
     }
 
     private int runAnew(List<String> words) {
@@ -76,20 +77,22 @@ class ImportAccountsTest extends CommandLineFixture {
                 .toList();
     }
 
-    /** Types what the messages advise until the import succeeds, and returns the last command. */
+    /** Runs a command, and the one that it advises if it fails. Returns the one that succeeds. */
     private List<String> follow(List<String> first, String file) {
-        List<String> words = first;
-        for (int questions = 0; runAnew(words) != 0; questions++) {
-            assertThat(stored()).as("stored before a question").isEmpty();
-            assertThat(err.toString()).as(file).contains("type: import ");
-            assertThat(questions).as("%s%n%s", file, err).isLessThan(MAX_QUESTIONS);
-            String advice = err.toString().strip().replaceFirst(".*type: ", "");
-            words =
-                    WORD.matcher(advice)
-                            .results()
-                            .map(word -> word.group().replace("'", ""))
-                            .toList();
+        if (runAnew(first) == 0) {
+            return first;
         }
+        String message = err.toString().strip();
+        assertThat(stored()).as("stored before a question").isEmpty();
+        assertThat(message).as(file).contains("type: import ");
+        List<String> words =
+                WORD.matcher(message.replaceFirst(".*type: ", ""))
+                        .results()
+                        .map(word -> word.group().replace("'", ""))
+                        .toList();
+        assertThat(runAnew(words)).as("%s%n%s", file, message).isZero();
+        assertThat(message.substring(message.lastIndexOf("records kept")))
+                .startsWith("records kept: " + stored().size() + " of ");
         return words;
     }
 
@@ -155,6 +158,7 @@ class ImportAccountsTest extends CommandLineFixture {
         assertThat(runAnew(words)).isEqualTo(2);
         assertThat(stored()).isEmpty();
         assertThat(err.toString().strip())
+                .contains("(records kept: 30001 of 30001), use --key-number instead of --key=id.")
                 .endsWith(
                         "type: import --key=id --skip-invalid --url="
                                 + node.port()
@@ -188,6 +192,16 @@ class ImportAccountsTest extends CommandLineFixture {
                         "records that were replaced by a later one with the same key: 1, at line 1,"
                                 + " with the key a/1.",
                         "keys stored: 2.");
+        assertThat(err.toString()).isEmpty();
+        assertThat(runAnew(command(export, "--only=a/", "--only=d/"))).isZero();
+        assertOneSentence(
+                "no key begins with \"d/\". The file has the folders \"a/\", \"b/\", \"c/\".");
+        String many =
+                IntStream.range(10, 40)
+                        .mapToObj("{\"key\":\"a/%d/x\",\"value\":\"v\"}\n"::formatted)
+                        .collect(Collectors.joining());
+        assertThat(runAnew(command(many, "--only=a/1/", "--dry-run"))).isZero();
+        assertThat(err.toString()).contains("folders \"a/10/\", ", "\"a/29/\" and more.");
         assertThat(runAnew(command(export, "--only="))).isEqualTo(2);
     }
 

@@ -16,14 +16,20 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
 /** Files as people have them, and what becomes of their records. */
 class ImportFileTest {
@@ -49,8 +55,21 @@ class ImportFileTest {
 
     private final List<String> summary = new ArrayList<>();
 
+    private static ImportTrials trials(ImportTrials.Source source) {
+        return new ImportTrials(source, KeyLimits.MAX_VALUE_BYTES, false, () -> (_, _, _) -> {});
+    }
+
     private List<String> read(byte[] file, ImportOptions options) throws IOException {
-        ImportFile opened = new ImportFile(new ByteArrayInputStream(file), options);
+        try {
+            return read(new ByteArrayInputStream(file), options);
+        } catch (ImportQuestion question) {
+            throw ImportAdvice.tried(
+                    question, options, trials(() -> new ByteArrayInputStream(file)));
+        }
+    }
+
+    private List<String> read(InputStream file, ImportOptions options) throws IOException {
+        ImportFile opened = new ImportFile(file, options);
         List<String> lines = new ArrayList<>();
         ImportCheck check =
                 ImportCheck.of(
@@ -86,6 +105,8 @@ class ImportFileTest {
                 arguments("empty rows", "\n" + SEMICOLONS.replace("\n", "\n;;\n\n")),
                 arguments("a title", "Prices, by code\nCode\n\n" + SEMICOLONS),
                 arguments("a title with separators", "Prices;;\nas of;2020;\n;;\n" + SEMICOLONS),
+                arguments("a title that names the key", "Code\n" + SEMICOLONS),
+                arguments("such a title with separators", "Code;;\n" + SEMICOLONS),
                 arguments("remarks", "# one, two, three\n# four, five, six\n# seven\n" + COMMAS),
                 arguments("facts above", "source;shop\nyear;2020\nunit;euro\n" + SEMICOLONS),
                 arguments("a row above", "Key;Person;Money\n" + SEMICOLONS),
@@ -201,22 +222,39 @@ class ImportFileTest {
                 arguments(
                         "10;Saw\n11;File\n",
                         "looks like a row",
-                        "key=[10] or header=[none] key=[column 1]"),
+                        "header=[1] key=[10] or header=[none] key=[column 1]"),
                 arguments(
                         "shop,item\nBern,Saw\nBern,File\nOslo,Saw\n",
                         "no column",
                         "header=[none] key=[column 1, column 2] or key=[shop, item]"),
-                arguments("id\na,b\nc,d\n", "separate the cells", "separator=[,] or separator=[;]"),
+                arguments("id\na,b\nc,d\n", "separate the cells", "separator=[;]"),
                 arguments(
                         "id,b\n1,2\n\n,total\n",
                         "line 4, entry 2: the record {\"id\":\"\",\"b\":\"total\"} has no text",
-                        skip),
+                        "key=[b] or " + skip),
                 arguments(
                         "id,b\n1,2\n2,3,4\n",
                         "line 3, entry 2: the row has 3 cells, and the header has 2",
                         skip),
                 arguments("id|b\n1|2\n(1 row)\n", "\"(1 row)\" is not a row", skip),
-                arguments("id,b\n1,2\n# checked, twice\n", "is not a row", skip),
+                arguments("# Tools\nid,b\n1,2\n# checked, twice\n", "is not a row", skip),
+                arguments("id,a,b\n1,2,3\nid,b,a\n4,5,6\n", "in another order", ""),
+                arguments("id,a,b\n1,2,3\n\uFEFF\"B\",ID\n4,5\n", "in another order", ""),
+                arguments("id,a\n1,2\nID,A\n4,5\n", "repeats names of the header", skip),
+                arguments(
+                        "town,2021,2022\nBern,134,135\nOslo,697,700\n",
+                        "no column",
+                        "header=[none] key=[column 1] or key=[town]"),
+                arguments("[{\"a\":1},{\"a\":2}]", "has no text", "key=[a]"),
+                arguments("[{\"a\":1},{\"a\":2}", "It does not help to skip such records", ""),
+                arguments(
+                        "id\tb\n1\t\"a\tb\nc d\"\n2\tx\n3\t\"e\tf\"\n",
+                        "quotes join",
+                        "quotes=[none] " + skip + " or quotes=[double]"),
+                arguments(
+                        "{\"id\":\"parks\",\"features\":[{\"properties\":{\"id\":1}}]}",
+                        "a layer of GeoJSON",
+                        "array=[.] or array=[features] key=[properties.id]"),
                 arguments("id,b,c\n1,2,3\n2,3", "the file ends within a row", skip),
                 arguments(
                         "id,b\n1,\"2\n2,3\n",
@@ -235,19 +273,22 @@ class ImportFileTest {
                         "whether commas or semicolons",
                         "separator=[;] or separator=[,]"),
                 arguments("Id,ID\n1,2\n", "can mean \"Id\", \"ID\"", "key=[ID] or key=[Id]"),
-                arguments("id,b\n1," + big, "larger than the largest value", skip),
+                arguments("id,b\n0,a\n1," + big, "larger than the largest value", skip),
                 arguments("id,b\n1,\"" + big + big, "perhaps a quote is not closed", ""),
                 arguments("id,b\n1" + ",".repeat(20_000), "more than 16384 cells", ""),
-                arguments("id\n" + "k".repeat(1_023), "the key has 1025 bytes", skip),
+                arguments(
+                        "id\n" + "k".repeat(1_023), "the key has 1025 bytes", "key-number=[true]"),
                 arguments(
                         "{\"id\":1}\n{\"di\":2}",
                         "line 2, entry 2: the record {\"di\":2} has no text or number in the field"
                                 + " \"id\"; it has \"di\"",
-                        skip),
+                        "key-number=[true] or " + skip),
                 arguments("[{\"id\":1},\n2]", "line 2, entry 2: a record must be an object", skip),
                 arguments("[{\"id\":1}", "invalid JSON", ""),
                 arguments(
-                        "{\"id\":1,\"b\":\"" + big + "\"}", "larger than the largest value", skip),
+                        "{\"id\":0}{\"id\":1,\"b\":\"" + big + "\"}",
+                        "larger than the largest value",
+                        skip),
                 arguments("{\"id\":1,\"b\":" + "[".repeat(2_000), "nested more than", ""),
                 arguments(
                         "{\"id\":" + "1".repeat(2_000) + "}",
@@ -272,7 +313,7 @@ class ImportFileTest {
                 arguments(
                         "{\"a\":[{\"id\":2}]}\n{\"id\":1,\"a\":[]}",
                         "and at the top",
-                        "array=[.] or array=[a]"),
+                        "array=[.] " + skip + " or array=[a]"),
                 arguments("[{\"n\":1,\"a\":[{\"id\":2}]}]", "where the records are", "array=[a]"),
                 arguments(
                         "{\"x\":{\"n\":1},\"y\":{\"n\":2}}",
@@ -287,6 +328,113 @@ class ImportFileTest {
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining(message)
                 .satisfies(error -> assertThat(answers(error)).isEqualTo(remedies));
+    }
+
+    static Stream<Arguments> advice() {
+        String unique =
+                IntStream.range(0, 2_500)
+                        .mapToObj(i -> i + ",x" + i + "\n")
+                        .collect(Collectors.joining());
+        return Stream.of(
+                arguments(
+                        "id,b\n" + unique + "7,y\n",
+                        key(),
+                        "\"b\" as the key (records kept: 2501 of 2501)"),
+                arguments(
+                        "id,b\n" + unique + ",x7\n",
+                        key(),
+                        "number as the key (records kept: 2501 of 2501)"),
+                arguments(
+                        "id,b\n1,2\n1,3\n4,5,6\n",
+                        key("id"),
+                        "skip such records (records kept: 1 of 3)"),
+                arguments(
+                        "Tools\nid,b\n1,2\n4,5\n# end\n",
+                        key(),
+                        "(records kept: 2 of 3; lines left out above the header: 1)"),
+                arguments(
+                        "# of staff,town\n5,Bern\n6,Oslo\n",
+                        key(),
+                        "\"# of staff\" as the key (records kept: 2 of 2)"),
+                arguments(
+                        "Numéro;Nom\n1;Scie\n",
+                        key("Numéro"),
+                        "gives \"Numéro;Nom\" (records kept: 1 of 1)"),
+                arguments(
+                        "town,n\nZ\u009frich,4\n",
+                        key("town"),
+                        "gives \"ZŸrich,4\" (records kept: 1 of 1)"));
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @MethodSource("advice")
+    void adviceSaysWhatItDoesToTheWholeFile(String file, ImportOptions options, String effect) {
+        assertThatThrownBy(() -> read(file.getBytes(StandardCharsets.ISO_8859_1), options))
+                .satisfies(error ->
+                        assertThat(ImportQuestion.answersOf(error).getLast().action())
+                                .endsWith(effect));
+    }
+
+    @Test
+    void adviceSaysIfItHasSeenOnlyTheBeginning() throws IOException {
+        InputStream unknown =
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        throw new ImportTrials.RestUnknownException();
+                    }
+                };
+        byte[] beginning = "id,b\n1,2\n3,4\n5,".getBytes(StandardCharsets.UTF_8);
+        ImportTrials trials =
+                trials(() -> new SequenceInputStream(new ByteArrayInputStream(beginning), unknown));
+        assertThat(KeySuggestion.best(key(), trials).effect())
+                .startsWith("records kept: 2 of 2; the rest of the pipe was not tried");
+    }
+
+    @Test
+    void recordsAreNumberedFromOne() throws IOException {
+        ImportOptions numbered = key().with(ImportOption.KEY_NUMBER, ImportOptions.ON);
+        for (String file : List.of("a\nx\n\nx\n", "[{\"a\":\"x\"},{\"a\":\"x\"}]")) {
+            assertThat(read(file, numbered))
+                    .containsExactly("p/1 {\"a\":\"x\"}", "p/2 {\"a\":\"x\"}");
+        }
+        assertThatThrownBy(() -> read("10;Saw\n11;File\n", numbered))
+                .hasMessageContaining("looks like a row");
+        assertThatThrownBy(() -> read("{\"a\":[{\"n\":1}]}", numbered))
+                .hasMessageContaining("where the records are");
+        assertThatThrownBy(() -> read(COMMAS, numbered.with(ImportOption.KEY, "code")))
+                .hasMessageContaining("choose one");
+    }
+
+    @Test
+    void skippingDoesNotPassOverAHeaderWithAnotherOrder() {
+        assertThatThrownBy(() ->
+                        read(
+                                "id,a\n1,2\na,id\n3,4\n",
+                                key("id").with(ImportOption.SKIP_INVALID, ImportOptions.ON)))
+                .hasMessageContaining("in another order");
+    }
+
+    @Test
+    void aRegularTableMayBeginLikeJsonAndHaveACellLongerThanItsSample() throws IOException {
+        String table = "{a},id\n# x,1\n\"" + "one;id;line\n".repeat(25_000) + "\",2\n";
+        assertThat(read(table, key("id").with(ImportOption.SKIP_INVALID, ImportOptions.ON)))
+                .hasSize(2);
+    }
+
+    /** At the end of each member, this stream has no bytes available, like a slow pipe. */
+    @Test
+    void allMembersOfAGzipFileAreRead() throws IOException {
+        List<InputStream> members = new ArrayList<>();
+        for (String line : COMMAS.lines().toList()) {
+            ByteArrayOutputStream member = new ByteArrayOutputStream();
+            try (GZIPOutputStream gzip = new GZIPOutputStream(member)) {
+                gzip.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+            members.add(new ByteArrayInputStream(member.toByteArray()));
+        }
+        assertThat(read(new SequenceInputStream(Collections.enumeration(members)), key("code")))
+                .isEqualTo(CLEAN);
     }
 
     @Test

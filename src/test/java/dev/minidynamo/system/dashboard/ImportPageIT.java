@@ -127,10 +127,13 @@ class ImportPageIT {
                                 .mapToObj(i -> i % 1_000 + ",some name\n")
                                 .collect(Collectors.joining())
                         + ",Total\n");
+        seen(page.locator("#start-import")).hasText("Import 150,001 keys");
+        seen(page.locator("#import-field option:checked")).hasText("(number of the record)");
+        loaded(page.locator("#import-field")).selectOption("id");
         seen(page.locator("#question")).containsText("Line 150002, entry 150001: the record");
         seen(page.locator("#start-import")).isDisabled();
         assertThat(violations(page)).isEmpty();
-        page.getByText("Skip such records").click();
+        page.getByText("Skip such records (records kept: 1000 of 150001)").click();
         seen(page.locator("#import-notes"))
                 .containsText("Invalid records that were skipped: 1, at line 150002.");
         seen(page.locator("#start-import")).hasText("Import 1,000 keys");
@@ -176,6 +179,26 @@ class ImportPageIT {
     }
 
     @Test
+    void theSuggestedKeyIsTriedOnTheWholeFileAndNumbersCanReplaceIt() {
+        openAndChoose(
+                "far.csv",
+                "id,name\n"
+                        + IntStream.range(0, 100_000)
+                                .mapToObj(i -> i + ",n" + i + "\n")
+                                .collect(Collectors.joining())
+                        + "7,last\n");
+        seen(page.locator("#start-import")).hasText("Import 100,001 keys");
+        seen(page.locator("#import-field")).hasValue("name");
+
+        openAndChoose("trees.csv", "kind,height\noak,11\nelm,12\n");
+        seen(page.locator("#import-field")).hasValue("kind");
+        loaded(page.locator("#import-field")).selectOption("");
+        seen(page.locator("#first-keys")).containsText("trees/2");
+        importAndSee("Import 2 keys", "Stored 2 keys.");
+        assertThat(cluster.get("n1", "trees/2")).contains("elm");
+    }
+
+    @Test
     void theOptionsOfTheCommandAppearWhereTheFileNeedsThem() {
         openAndChoose("stock.txt", "10;Bern;5\n10;Oslo;5\n11;Bern;5\n");
         seen(page.locator("#question")).containsText("looks like a row");
@@ -204,6 +227,7 @@ class ImportPageIT {
                         new Browser.NewContextOptions().setJavaScriptEnabled(false));
         choose("other.csv", "id,n\na,1\nb,2\n");
         page.getByText("Check the file").click();
+        page.locator("#plan").waitFor();
         page.locator("#import-prefix").fill("copy/");
         page.locator("#start-import").click();
         seen(page.locator(".message"))
