@@ -94,6 +94,17 @@ class ClientTimingTest {
     }
 
     @Test
+    void aTimeoutBeforeTheDeadlineDoesNotShortenTheWait() {
+        cluster.outages.put(1, new Outage(Fault.PAUSED, 2_000));
+        assertThat(
+                        cluster.client(Duration.ofSeconds(1), 1)
+                                .send(line(0, 100_000), KeyQuery.NONE)
+                                .ok())
+                .isTrue();
+        assertFirstWriteIsHarmlessJustAt(cluster.sent.get(2).atMillis());
+    }
+
+    @Test
     void aWriteIsGivenUpOnlyWhenItCanNoLongerWin() {
         cluster.outages.put(1, new Outage(Fault.DELIVERS_LATE, 100));
         assertThatThrownBy(() -> put(1)).hasMessageEndingWith("The write may have been stored.");

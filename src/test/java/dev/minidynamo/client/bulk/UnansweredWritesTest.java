@@ -97,13 +97,19 @@ class UnansweredWritesTest {
                                 .delete(new byte[] {'k'}, _ -> true, _ -> {})
                                 .deleted())
                 .isEqualTo(2);
+        byte[] cart = "cart/a".getBytes(StandardCharsets.UTF_8);
+        KeyLine add = KeyLine.put(cart, new byte[1], "text/plain");
+        client.send(add, KeyQuery.NONE);
+        String context = client.send(KeyLine.get(cart), KeyQuery.NONE).context();
+        assertThat(client.send(add.replacing(context), KeyQuery.NONE).ok()).isTrue();
+        new KeyDeletion(client, KeyQuery.NONE).delete(cart, _ -> true, _ -> {});
         node.setClockForward(Duration.ofMinutes(2));
 
         proxy.writes.removeIf(
                 write -> new String(write.body(), StandardCharsets.UTF_8).contains("\"get\""));
         assertThat(proxy.writes)
                 .extracting(UnreliableProxy.Write::method)
-                .containsSubsequence("PUT", "DELETE", "POST", "POST");
+                .containsSubsequence("PUT", "DELETE", "POST", "POST", "PUT", "PUT", "POST");
         for (UnreliableProxy.Write write : proxy.writes) {
             assertThat(proxy.deliver(write).text()).contains("rejected", "deadline");
         }
