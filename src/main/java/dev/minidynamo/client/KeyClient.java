@@ -437,10 +437,10 @@ public final class KeyClient {
                 link = decision.link();
             }
             failures = decision.failures();
-            Collections.rotate(inOrder, decision.changesServer() ? -1 : 0);
+            Collections.rotate(inOrder, decision.step() == RetryRule.Step.NEXT_SERVER ? -1 : 0);
             preferred = inOrder.isEmpty() ? null : inOrder.getFirst();
             runtime.sleep(decision.waitMillis());
-            return decision.verdict() == RetryRule.Verdict.REPEAT;
+            return decision.step() != RetryRule.Step.END;
         }
 
         public ClientException noAnswer() {

@@ -12,10 +12,10 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
     /** Gives an overloaded or starting node time to recover. */
     private static final long ROUND_DELAY_MILLIS = 1_000;
 
-    enum Verdict {
-        DONE,
-        REPEAT,
-        GIVE_UP
+    enum Step {
+        END,
+        SAME_SERVER,
+        NEXT_SERVER
     }
 
     /**
@@ -30,12 +30,7 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
      * @param waitMillis also applies before giving up, so that no attempt wins afterwards (P6)
      * @param link has the size and the time for the next attempt
      */
-    record Decision(
-            Verdict verdict,
-            boolean changesServer,
-            long waitMillis,
-            LinkEstimate link,
-            Failures failures) {}
+    record Decision(Step step, long waitMillis, LinkEstimate link, Failures failures) {}
 
     Decision decide(Attempt attempt, Failures failures, LinkEstimate before) {
         Attempt.Timing timing = attempt.timing();
@@ -46,19 +41,18 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
                 timing.tookMillis() >= Math.min(timing.allowedMillis(), timeoutMillis)
                         && timing.tookMillis() < nextAllowed;
         return switch (attempt.result()) {
-            case ANSWERED -> new Decision(Verdict.DONE, false, 0, link, Failures.NONE);
-            case PARTLY_DONE -> new Decision(Verdict.REPEAT, true, 0, link, Failures.NONE);
-            case TOO_LARGE -> new Decision(Verdict.REPEAT, false, 0, link, failures);
+            case ANSWERED -> new Decision(Step.END, 0, link, Failures.NONE);
+            case PARTLY_DONE -> new Decision(Step.NEXT_SERVER, 0, link, Failures.NONE);
+            case TOO_LARGE -> new Decision(Step.SAME_SERVER, 0, link, failures);
             case LATE ->
                     getsMoreTime
-                            ? new Decision(Verdict.REPEAT, false, 0, link, failures)
+                            ? new Decision(Step.SAME_SERVER, 0, link, failures)
                             : nextRound(0, link, failures);
             case UNAVAILABLE -> nextRound(0, link, failures);
             case UNANSWERED ->
                     wasCutShort && getsMoreTime
                             ? new Decision(
-                                    Verdict.REPEAT,
-                                    true,
+                                    Step.NEXT_SERVER,
                                     timing.openMillis(),
                                     link,
                                     new Failures(failures.rounds, 0))
@@ -70,7 +64,7 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
     private Decision nextServer(long waitMillis, LinkEstimate link, Failures before) {
         Failures failures = new Failures(before.rounds, before.servers + 1);
         return failures.servers < servers
-                ? new Decision(Verdict.REPEAT, true, waitMillis, link, failures)
+                ? new Decision(Step.NEXT_SERVER, waitMillis, link, failures)
                 : nextRound(waitMillis, link, before);
     }
 
@@ -78,11 +72,7 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
         Failures failures = new Failures(before.rounds + 1, 0);
         return failures.rounds < maxRounds
                 ? new Decision(
-                        Verdict.REPEAT,
-                        true,
-                        Math.max(waitMillis, ROUND_DELAY_MILLIS),
-                        link,
-                        failures)
-                : new Decision(Verdict.GIVE_UP, true, waitMillis, link, failures);
+                        Step.NEXT_SERVER, Math.max(waitMillis, ROUND_DELAY_MILLIS), link, failures)
+                : new Decision(Step.END, waitMillis, link, failures);
     }
 }
