@@ -1,17 +1,34 @@
 package dev.minidynamo.system.cluster;
 
+import static dev.minidynamo.system.support.Chromium.seen;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -22,9 +39,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs what the documentation shows against a real cluster. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExamplesIT {
 
     private static final Pattern EXPECTED = Pattern.compile("### .*: (\\d{3})");
@@ -48,15 +67,31 @@ class ExamplesIT {
     /** A command and its output, in which "…" stands for any text. */
     private static final Pattern PRINTS = Pattern.compile("(.*) # prints: (.*)");
 
+    /** On a busy machine, a timeout would send a shopper to the other side of the split. */
+    private static final String PATIENT_FETCH =
+            """
+            const send = window.fetch;
+            window.fetch = (url, options) => send(url + '&timeout=30000', { ...options, signal: null });
+            """;
+
+    private static HttpServer shop;
     private static RealCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(3).start();
+        // This is the server of the command jwebserver.
+        shop =
+                SimpleFileServer.createFileServer(
+                        new InetSocketAddress("127.0.0.1", 0),
+                        Path.of("examples/shop").toAbsolutePath(),
+                        SimpleFileServer.OutputLevel.NONE);
+        shop.start();
+        cluster = RealCluster.of(3).flags("--origins=" + shopUrl()).start();
     }
 
     @AfterAll
     static void end() {
+        shop.stop(0);
         cluster.close();
     }
 
@@ -137,6 +172,136 @@ class ExamplesIT {
                     });
         }
         assertThat(blocks).isPositive();
+    }
+
+    @Test
+    void theRecipeForSessionsPrintsWhatItSays(@TempDir Path folder) throws Exception {
+        String source =
+                """
+                import org.springframework.http.MediaType;
+                import org.springframework.web.client.*;
+                void main() { %s }
+                """
+                        .formatted(recipes("java"));
+        Path file = Files.writeString(folder.resolve("Sessions.java"), source);
+        // RestClient would prefer Jetty's client, whose threads keep the program from ending.
+        String libraries =
+                Stream.of(System.getProperty("runtime.libraries").split(File.pathSeparator))
+                        .filter(jar -> !jar.contains("jetty-"))
+                        .collect(Collectors.joining(File.pathSeparator));
+        printsWhatItSays(
+                source,
+                RealProcess.java(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                libraries,
+                file.toString());
+    }
+
+    @Test
+    void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
+        String source = recipes("js");
+        Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
+        printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // leaves n1 dead
+    void theShopLosesNothingInASplitOrWithAKilledNode() {
+        try (Chromium chromium = new Chromium()) {
+            String nodes =
+                    "/?nodes=%d,%d,%d"
+                            .formatted(cluster.port("n1"), cluster.port("n2"), cluster.port("n3"));
+            Page page =
+                    chromium.open(
+                            shopUrl() + nodes,
+                            new Browser.NewContextOptions(),
+                            empty -> empty.addInitScript(PATIENT_FETCH));
+            Locator ann = page.locator("#Ann");
+            Locator bob = page.locator("#Bob");
+            press(ann, "Add Milk", "Add Cheese", "Like");
+            sees(ann, "n1", 1, "Cheese 1", "Milk 1");
+            sees(bob, "n3", 1, "Cheese 1", "Milk 1");
+
+            for (String other : List.of("n2", "n3")) {
+                cut("n1", other);
+                cut(other, "n1");
+            }
+            press(ann, "Remove Milk", "Remove Cheese", "Add Tea", "Like");
+            press(bob, "Remove Cheese", "Add Cheese", "Add Tea", "Like", "Like");
+            sees(ann, "n1", 2, "Tea 1");
+            sees(bob, "n3", 3, "Cheese 1", "Milk 1", "Tea 1");
+
+            cluster.ids()
+                    .forEach(id -> cluster.send("DELETE", cluster.url(id) + "/admin/links", null));
+            sees(ann, "n1", 4, "Cheese 1", "Tea 2");
+            sees(bob, "n3", 4, "Cheese 1", "Tea 2");
+            seen(page.locator(".merge:visible").first()).containsText("siblings");
+            assertThat(Chromium.violations(page)).isEmpty();
+
+            cluster.kill("n1");
+            press(ann, "Remove Tea", "Like");
+            sees(ann, "n2", 5, "Cheese 1");
+            page.reload();
+            press(ann, "Like");
+            sees(bob, "n3", 6, "Cheese 1");
+            assertThat(chromium.scriptErrors()).isEmpty();
+        }
+    }
+
+    private static String shopUrl() {
+        return "http://127.0.0.1:" + shop.getAddress().getPort();
+    }
+
+    private static void press(Locator shopper, String... buttons) {
+        for (String name : buttons) {
+            shopper.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name))
+                    .click();
+        }
+    }
+
+    private static void sees(Locator shopper, String node, int likes, String... cart) {
+        seen(shopper.locator(".likes")).hasText(String.valueOf(likes));
+        seen(shopper.locator(".chosen"))
+                .hasText(Stream.of(cart).map(item -> item + " Add Remove").toArray(String[]::new));
+        seen(shopper.locator(".status")).hasText("Saved through 127.0.0.1:" + cluster.port(node));
+    }
+
+    private static void cut(String node, String peer) {
+        String fault = "{\"peer\":\"%s\",\"drop\":true,\"seconds\":600}".formatted(peer);
+        HttpResponse<String> answer =
+                cluster.send(
+                        "POST",
+                        cluster.url(node) + "/admin/links",
+                        fault,
+                        "Content-Type",
+                        "application/json");
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+    }
+
+    /** Returns the recipes in one language. The first of their three nodes does not answer. */
+    private static String recipes(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + " recipe\n(.*?)```")
+                .matcher(Files.readString(Path.of("docs/applications.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining())
+                .replace("http://localhost:8080", cluster.url("n1"))
+                .replace("localhost:9001", "127.0.0.1:" + RealFolder.freePorts(1).getFirst())
+                .replace("http://localhost:9002", cluster.url("n2"))
+                .replace("http://localhost:9003", cluster.url("n3"));
+    }
+
+    private static void printsWhatItSays(String source, String... command) throws Exception {
+        List<String> said =
+                Pattern.compile("// prints: (.*)")
+                        .matcher(source)
+                        .results()
+                        .map(line -> line.group(1))
+                        .toList();
+        assertThat(said).isNotEmpty();
+        // Spring logs between these lines.
+        assertThat(run(List.of(command), Map.of()).lines()).containsSubsequence(said);
     }
 
     private static void shows(String... command) throws Exception {

@@ -14,8 +14,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** One node of a real cluster starts with a {@code nodes.json} that lists only itself. */
+/** One node of a real cluster starts with a {@code nodes.json} that the ring does not follow. */
 class WrongNodesFileIT {
+
+    @Test
+    void aPrefixThatIsAddedAfterAJoinIsNamedAndTheNodeStaysUp() throws IOException {
+        try (RealCluster cluster = RealCluster.of(1).start()) {
+            cluster.join("n2");
+            Path file = cluster.folder().resolve("nodes.json");
+            Files.writeString(
+                    file, Files.readString(file).replace("\"cart/\"", "\"cart/\", \"todo/\""));
+
+            cluster.restart("n1");
+
+            String difference =
+                    "names siblings=[cart/, todo/], and the cluster has siblings=[cart/]";
+            cluster.await("the log says so", () -> cluster.log("n1").contains(difference));
+            assertThat(cluster.json("n1", "/actuator/health/nodesFile").toString())
+                    .contains(difference, "\"UP\"");
+            assertThat(cluster.json("n1", "/debug/status").path("nodesFileDifference").asString())
+                    .contains(difference);
+        }
+    }
 
     @Test
     @Tag("thorough")
