@@ -93,6 +93,16 @@ final class NodeRequestHandler implements RequestHandler {
 
     private void carryOut(NodeId from, Request request, Consumer<Reply> onReply) {
         switch (request) {
+            case Request.Write hint when hint.cause() == Request.Cause.HINT ->
+                    replica.write(
+                            from,
+                            hint,
+                            reply -> {
+                                if (reply.isStored()) {
+                                    antiEntropy.onHintStored();
+                                }
+                                onReply.accept(reply);
+                            });
             case Request.Write write -> replica.write(from, write, onReply);
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->

@@ -26,6 +26,7 @@ import java.util.Objects;
  * @param strays the number of copies that the node no longer owns
  * @param straysHandedOver the number of copies that the node no longer owned and has handed over to
  *     their owners since it started
+ * @param pullingMany whether a comparison is fetching many keys now
  */
 public record AntiEntropyStatus(
         boolean enabled,
@@ -47,6 +48,7 @@ public record AntiEntropyStatus(
         long buriedAsReaped,
         long strays,
         long straysHandedOver,
+        boolean pullingMany,
         List<Peer> peers) {
 
     public AntiEntropyStatus {
