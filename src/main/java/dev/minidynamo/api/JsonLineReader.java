@@ -37,6 +37,9 @@ public final class JsonLineReader implements KeySource {
     /** The largest value as Base64, with line breaks. */
     private static final int MAX_TEXT_CHARS = KeyLimits.MAX_VALUE_BYTES * 3 / 2;
 
+    private static final Pattern CONTROL_CHARACTER =
+            Pattern.compile("\\(CTRL-CHAR, code (\\d+)\\)");
+
     /** Several times what a cart can hold after a network split. */
     private static final int MAX_VALUES = 10_000;
 
@@ -148,9 +151,20 @@ public final class JsonLineReader implements KeySource {
                 : tooLarge().sentence();
     }
 
-    /** Omits the list of all tokens that JSON allows at a place, which follows a colon. */
+    /**
+     * Omits the list of all tokens that JSON allows at a place, which follows a colon, and names
+     * control characters in words.
+     */
     public static String reasonOf(JacksonException invalid) {
-        return invalid.getOriginalMessage().split(": ", 2)[0];
+        String reason = invalid.getOriginalMessage().split(": ", 2)[0];
+        return CONTROL_CHARACTER
+                .matcher(reason)
+                .replaceAll(character ->
+                        switch (character.group(1)) {
+                            case "9" -> "a tab";
+                            case "10", "13" -> "a line break";
+                            default -> "the invisible character $1";
+                        });
     }
 
     static InvalidInputException tooLarge() {

@@ -9,6 +9,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.StoreStatus;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * {@code /debug/status}: the state of a node.
@@ -93,6 +95,23 @@ public record NodeReport(
             pendingPartitions.forEach(range -> pending.set(range.getFirst(), range.getLast() + 1));
         }
         return pending;
+    }
+
+    /**
+     * Whether the node's replica answers such reads, apart from its {@link #pending} partitions.
+     */
+    public boolean answersReads(boolean sloppy) {
+        return synchronised
+                || Stream.of(ReadEligibility.values())
+                        .anyMatch(state ->
+                                state.allows(sloppy)
+                                        && state.name()
+                                                .equalsIgnoreCase(
+                                                        antiEntropy.notSynchronisedBecause()));
+    }
+
+    public boolean hasProblem(String subject) {
+        return problems.stream().anyMatch(problem -> problem.subject().equals(subject));
     }
 
     /** Returns the members that are down, and from which this node may need data to catch up. */

@@ -34,7 +34,9 @@ class DashboardHealthIndicators {
                         .map(NodeSnapshot::id)
                         .filter(id -> !up.contains(id))
                         .toList();
-        return (servesKeys(snapshot) && !snapshot.refusesNewKeys() ? Health.up() : Health.down())
+        return (snapshot.nodesToAsk().stream().limit(1).anyMatch(snapshot::servesEveryKey)
+                        ? Health.up()
+                        : Health.down())
                 .withDetail("up", up)
                 .withDetail("down", down)
                 .withDetail("takesWrites", takesWrites(snapshot))

@@ -20,6 +20,9 @@ public record NodeProblem(String subject, String text) {
     /** The subject if the memory for keys is full or nearly full. */
     public static final String MEMORY = "memory";
 
+    /** The subject if the node coordinates no writes, because its clock is ahead. */
+    public static final String CLOCK = "clock";
+
     /** The subject if the disk is full. */
     public static final String DISK_SPACE = "disk space";
 

@@ -151,7 +151,7 @@ public final class NodeProblemMonitor {
         }
         String wrongClock = timestampGuard.refusal();
         if (wrongClock != null) {
-            add("clock", SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");
+            add(NodeProblem.CLOCK, SHORT_MILLIS, "Writes are refused, because " + wrongClock + ".");
         }
     }
 

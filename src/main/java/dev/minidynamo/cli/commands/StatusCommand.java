@@ -5,6 +5,7 @@ import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.ClusterConfig.Member;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,11 +36,13 @@ public final class StatusCommand extends AbstractRingCommand {
     private static final int UNAUTHORIZED = 401;
     private static final String RING_OF_NODE = "/debug/ring";
     private static final String NO_ANSWER = "no answer";
+    private static final String CATCHING_UP = "catchingUp";
 
     /** What {@code --json} prints. */
     record Result(List<Map<String, @Nullable Object>> nodes, boolean versionsDiffer) {}
 
     private boolean unauthorized;
+    private final Map<NodeId, Double> ownership = new HashMap<>();
 
     /** The URLs that gave no answer. Each further request would wait for its timeout again. */
     private final Set<String> silent = new HashSet<>();
@@ -54,6 +58,8 @@ public final class StatusCommand extends AbstractRingCommand {
                 reports.put(url, report);
             }
         }
+        Map<NodeId, NodeReport> byId = new HashMap<>();
+        reports.values().forEach(report -> byId.put(report.node(), report));
         List<String> hidden = hiddenNodes(client, nodes, reports.keySet());
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         Map<String, BuildVersion> versions = new LinkedHashMap<>();
@@ -61,7 +67,17 @@ public final class StatusCommand extends AbstractRingCommand {
             String state =
                     hidden.contains(id) ? NodeCondition.UP.word() : state(client, id, url, reports);
             NodeReport report = reports.get(url);
-            rows.add(row(id, url, state, report));
+            Map<String, @Nullable Object> row = row(id, url, state, report);
+            row.put(
+                    CATCHING_UP,
+                    report != null && state.equals(NodeCondition.UP.word())
+                            ? CatchUpProgress.of(
+                                            report.node(),
+                                            byId,
+                                            node -> ownership.getOrDefault(node, 0.0))
+                                    .orElse(null)
+                            : null);
+            rows.add(row);
             if (report != null && report.build() != null) {
                 versions.put(id, report.build());
             }
@@ -103,6 +119,7 @@ public final class StatusCommand extends AbstractRingCommand {
             if (ring != null && ring.nodes() != null) {
                 for (RingReport.Node node : ring.nodes()) {
                     Member member = node.member();
+                    ownership.put(member.id(), node.ownership());
                     String listed = FailoverClient.withSchemeOf(url, member.address());
                     nodes.put(reachableUrl(client, member.id(), listed), member.id().value());
                 }
@@ -219,8 +236,15 @@ public final class StatusCommand extends AbstractRingCommand {
                 format.formatted(
                         "node", "address", "state", "hints", "pulled", "log bytes", "version"));
         for (Map<String, @Nullable Object> row : rows) {
-            Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
-            printEscaped(format.formatted(cells));
+            Map<String, @Nullable Object> shown = new LinkedHashMap<>(row);
+            String progress = "";
+            if (shown.remove(CATCHING_UP) instanceof CatchUpProgress catchUp) {
+                shown.put("state", CatchUpProgress.WORD);
+                progress = "  " + catchUp.text();
+            }
+            Object[] cells =
+                    shown.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
+            printEscaped(format.formatted(cells) + progress.stripTrailing());
         }
     }
 }

@@ -64,10 +64,13 @@ interface SpringApplicationSetup {
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         warnings.addAll(SettingWarnings.ofUnused(settings, context.getEnvironment()));
+        warnings.addAll(ManagementSettings.unknownComponents(context.getEnvironment()));
         if (!settings.supervised()) { // otherwise the parent process has shown them
             warnings.forEach(LOG::warn);
         }
         Record startup = prepare(settings, context);
+        // Only now, so that the nodes which this process starts get the groups as they were given.
+        ManagementSettings.keepProbes(context.getEnvironment(), settings.id().isEmpty());
         if (startup != null) {
             context.getBeanFactory().registerSingleton("startup", startup);
         }

@@ -3,6 +3,7 @@ package dev.minidynamo.client.files;
 import dev.minidynamo.client.bulk.RepeatedKeys;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -77,15 +78,33 @@ public final class LineLedger {
         List<String> sentences = new ArrayList<>();
         if (repeated.count() > 0
                 || !EnumSet.of(Reason.HEADER, Reason.EMPTY).containsAll(tallies.keySet())) {
-            tallies.forEach((reason, tally) ->
-                    sentences.add(
-                            "%s, %s line %d."
-                                    .formatted(
-                                            describe(reason),
-                                            tally.count == 1 ? "at" : "the first at",
-                                            tally.firstLine)));
+            tallies.forEach((reason, tally) -> sentences.add(sentence(reason, tally)));
         }
         sentences.addAll(repeated.summary());
+        return sentences;
+    }
+
+    private String sentence(Reason reason, Tally tally) {
+        return "%s, %s line %d."
+                .formatted(
+                        describe(reason),
+                        tally.count == 1 ? "at" : "the first at",
+                        tally.firstLine);
+    }
+
+    /**
+     * Returns a {@link #summary} for a page, which says where a header of one line is instead of
+     * counting it.
+     */
+    public List<String> forPage(List<String> summary) {
+        Tally header = tallies.get(Reason.HEADER);
+        List<String> sentences = new ArrayList<>(summary);
+        if (header != null && header.count == 1) {
+            Collections.replaceAll(
+                    sentences,
+                    sentence(Reason.HEADER, header),
+                    "line " + header.firstLine + " is the header.");
+        }
         return sentences;
     }
 }

@@ -7,7 +7,6 @@ import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,8 @@ import java.util.stream.Stream;
  * <p>A write needs any W nodes with space on their disks, and a read any R nodes, because fallbacks
  * stand in for a key's replicas. But only the replicas have the values that were written before a
  * failure, so a read also needs at least one replica of the key. Therefore the key with the fewest
- * available replicas determines how many more nodes may fail. An owner that has not received its
- * data yet is not an available replica.
+ * available replicas determines how many more nodes may fail. A node that reports that it may not
+ * answer for a key counts neither as a replica nor among the R nodes.
  *
  * <p>Strict requests and lists use no fallbacks: they need R or W available replicas of each key.
  *
@@ -57,6 +56,7 @@ public record ClusterSnapshot(
                     NodeProblem.NODES_FILE,
                     NodeProblem.RING_CHANGE,
                     NodeProblem.MEMORY,
+                    NodeProblem.CLOCK,
                     NodeProblem.DISK_SPACE,
                     NodeProblem.DISK_HANGS);
 
@@ -121,18 +121,23 @@ public record ClusterSnapshot(
         return nodes.stream().filter(NodeSnapshot::healthy);
     }
 
-    /**
-     * Returns the nodes that answer reads and can coordinate requests of clients: the healthy
-     * nodes, and those whose disks are full.
-     */
-    private Stream<NodeSnapshot> readers() {
-        return nodes.stream().filter(NodeSnapshot::reads);
+    /** Returns the nodes that can coordinate requests, even if only on their side of a split. */
+    private Stream<NodeSnapshot> coordinators() {
+        return running().filter(node -> node.reads() || node.condition() == NodeCondition.CUT_OFF);
+    }
+
+    private Stream<NodeSnapshot> readers(boolean sloppy) {
+        return coordinators().filter(node -> node.report().answersReads(sloppy));
     }
 
     private Stream<NodeSnapshot> writers() {
-        return running()
-                .filter(node -> node.healthy() || node.condition() == NodeCondition.CUT_OFF)
+        return coordinators()
+                .filter(node -> node.condition() != NodeCondition.DISK_FULL)
                 .filter(node -> !node.report().store().log().spaceShort());
+    }
+
+    private Stream<NodeSnapshot> writersOfNewKeys() {
+        return writers().filter(node -> !node.report().store().refusesNewKeys());
     }
 
     /** Returns the mode of requests that name none: strict if any node has reported it. */
@@ -185,7 +190,8 @@ public record ClusterSnapshot(
 
     /** Whether writes of new keys fail, because the memory for keys is full. */
     public boolean refusesNewKeys() {
-        return !outOfMemory().isEmpty() && !takesNewKeys();
+        return !outOfMemory().isEmpty()
+                && coordinators().allMatch(node -> spareForWrites(node, writersOfNewKeys()) < 0);
     }
 
     /** Returns the running nodes whose memory for keys is nearly full, but not full. */
@@ -249,8 +255,48 @@ public record ClusterSnapshot(
     }
 
     /** Returns the members that have not received all data of the partitions that they own. */
-    public List<NodeSnapshot> catchingUp() {
+    private List<NodeSnapshot> lackingPartitions() {
         return members().filter(node -> !node.report().pending().isEmpty()).toList();
+    }
+
+    public List<NodeSnapshot> catchingUp() {
+        return members().filter(node -> catchUpOf(node).isPresent()).toList();
+    }
+
+    /** Returns the progress of a node that is up, and lacks data. */
+    public Optional<CatchUpProgress> catchUpOf(NodeSnapshot node) {
+        Map<NodeId, NodeReport> reports =
+                running()
+                        .collect(
+                                Collectors.toMap(other -> other.view().id(), NodeSnapshot::report));
+        return node.healthy()
+                ? CatchUpProgress.of(node.view().id(), reports, ring::ownership)
+                : Optional.empty();
+    }
+
+    /** Whether a node is known to lack writes, even if it cannot get them now. */
+    public boolean isBehind(NodeSnapshot node) {
+        return catchUpOf(node).isPresent()
+                || running()
+                        .anyMatch(keeper ->
+                                CatchUpProgress.missedWrites(keeper.report(), node.view().id())
+                                        > 0);
+    }
+
+    /**
+     * Returns the time of the oldest write that a running node still has to get as a hint; {@link
+     * Long#MAX_VALUE} without one.
+     */
+    public long oldestHintMillis() {
+        return running()
+                .map(NodeSnapshot::report)
+                .flatMapToLong(keeper ->
+                        keeper.hints().targets().stream()
+                                .filter(hints -> hints.count() > 0 && runs(hints.target().value()))
+                                .mapToLong(hints ->
+                                        keeper.clock().wallMillis() - hints.oldestAgeMillis()))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /**
@@ -266,22 +312,23 @@ public record ClusterSnapshot(
     }
 
     public boolean takesWrites() {
-        return readers().anyMatch(node -> reached(node, healthy()).size() >= config().w());
+        return coordinators().anyMatch(node -> spareForWrites(node, writers()) >= 0);
     }
 
-    /** Whether enough nodes have memory for any new key, in the mode of requests that name none. */
-    private boolean takesNewKeys() {
-        return readers()
-                .map(node ->
-                        reached(
-                                node,
-                                healthy()
-                                        .filter(other -> !other.report().store().refusesNewKeys())))
-                .anyMatch(withRoom ->
-                        (mode().equals("strict")
-                                        ? replicasOfWorstKey(withRoom, owners())
-                                        : withRoom.size())
-                                >= config().w());
+    private int spareForWrites(NodeSnapshot node, Stream<NodeSnapshot> writers) {
+        return node.report().hasProblem(NodeProblem.CLOCK)
+                ? -1
+                : reached(node, writers).size() - config().w();
+    }
+
+    /**
+     * Whether every key, also a new one, can be read and written through a node by requests that
+     * name no mode.
+     */
+    public boolean servesEveryKey(NodeSnapshot node) {
+        Set<Holders> holders = holders();
+        return spare(node, holders) >= 0
+                && (!mode().equals("strict") || spareForStrictRequests(node, holders) >= 0);
     }
 
     /** Returns the nodes that answer the dashboard, even if other nodes cannot reach them. */
@@ -295,7 +342,10 @@ public record ClusterSnapshot(
      */
     public List<String> refusingWrites() {
         return running()
-                .filter(node -> reached(node, writers()).size() < config().w())
+                .filter(node ->
+                        spareForWrites(node, writers()) < 0
+                                || (!refusesNewKeys()
+                                        && spareForWrites(node, writersOfNewKeys()) < 0))
                 .map(NodeSnapshot::id)
                 .toList();
     }
@@ -319,45 +369,53 @@ public record ClusterSnapshot(
     }
 
     public boolean answersReads() {
-        return readers().anyMatch(node -> reached(node, readers()).size() >= config().r());
+        return coordinators().anyMatch(node -> reached(node, readers(true)).size() >= config().r());
     }
 
     /** Whether there is a node through which every stored key can be read. */
     public boolean readsEveryKey() {
-        Set<List<NodeId>> holders = holders();
-        return readers().anyMatch(node -> spareForReads(node, holders) >= 0);
+        Set<Holders> holders = holders();
+        return coordinators().anyMatch(node -> spareForReads(node, holders) >= 0);
     }
+
+    /** The owners of some keys that have their data, and those that lack it. */
+    private record Holders(List<NodeId> withData, List<NodeId> pending) {}
 
     /**
      * Returns every set of nodes that the ring assigns to some key, each set once. Includes new
      * owners that have not received their data yet.
      */
-    private Set<List<NodeId>> owners() {
+    private Set<Holders> owners() {
         return ring.preferenceLists().stream()
-                .map(PreferenceList::owners)
+                .map(list -> new Holders(list.owners(), List.of()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     /**
      * Returns {@link #owners} and, for each partition whose data is still moving, the set of those
-     * owners that already have the data.
+     * owners that already have the data. If no owner has it, a read makes them copy it at once.
      */
-    private Set<List<NodeId>> holders() {
+    private Set<Holders> holders() {
         Map<NodeId, BitSet> pending = new HashMap<>();
         BitSet any = new BitSet();
         BitSet none = new BitSet();
-        for (NodeSnapshot node : catchingUp()) {
+        for (NodeSnapshot node : lackingPartitions()) {
             pending.put(node.view().id(), node.report().pending());
             any.or(node.report().pending());
         }
-        Set<List<NodeId>> holders = owners();
+        Set<Holders> holders = owners();
         any.stream()
-                .mapToObj(partition ->
-                        ring.preferenceList(partition).owners().stream()
-                                .filter(node -> !pending.getOrDefault(node, none).get(partition))
-                                .toList())
-                .filter(withData -> !withData.isEmpty())
-                .forEach(holders::add);
+                .forEach(partition -> {
+                    List<NodeId> withData = new ArrayList<>(ring.owners(partition));
+                    List<NodeId> without =
+                            withData.stream()
+                                    .filter(node -> pending.getOrDefault(node, none).get(partition))
+                                    .toList();
+                    withData.removeAll(without);
+                    if (!withData.isEmpty()) {
+                        holders.add(new Holders(withData, without));
+                    }
+                });
         return holders;
     }
 
@@ -366,21 +424,27 @@ public record ClusterSnapshot(
      * every key can still be read through {@code node}. The result is negative if some key cannot
      * be read now.
      */
-    private int spareForReads(NodeSnapshot node, Set<List<NodeId>> holders) {
-        List<NodeId> reached = reached(node, readers());
-        return Math.min(reached.size() - config().r(), replicasOfWorstKey(reached, holders) - 1);
+    private int spareForReads(NodeSnapshot node, Set<Holders> holders) {
+        List<NodeId> reached = reached(node, readers(true));
+        int refusing =
+                holders.stream()
+                        .mapToInt(
+                                key -> (int) reached.stream().filter(key.pending::contains).count())
+                        .max()
+                        .orElse(0);
+        return Math.min(
+                reached.size() - refusing - config().r(), replicasOfWorstKey(reached, holders) - 1);
     }
 
-    private static int replicasOfWorstKey(List<NodeId> available, Set<List<NodeId>> holders) {
+    private static int replicasOfWorstKey(List<NodeId> available, Set<Holders> holders) {
         return holders.stream()
-                .mapToInt(key -> (int) available.stream().filter(key::contains).count())
+                .mapToInt(key -> (int) available.stream().filter(key.withData::contains).count())
                 .min()
                 .orElse(0);
     }
 
-    private int spare(NodeSnapshot node, Set<List<NodeId>> holders) {
-        int forWrites = reached(node, healthy()).size() - config().w();
-        return Math.min(forWrites, spareForReads(node, holders));
+    private int spare(NodeSnapshot node, Set<Holders> holders) {
+        return Math.min(spareForWrites(node, writersOfNewKeys()), spareForReads(node, holders));
     }
 
     /**
@@ -401,11 +465,17 @@ public record ClusterSnapshot(
 
     /** Like {@link #spare()}, for strict requests. */
     public int spareForStrictRequests() {
-        Set<List<NodeId>> holders = holders();
-        return spareThroughAnyNode(node ->
-                Math.min(
-                        replicasOfWorstKey(reached(node, readers()), holders) - config().r(),
-                        replicasOfWorstKey(reached(node, healthy()), holders) - config().w()));
+        Set<Holders> holders = holders();
+        return spareThroughAnyNode(node -> spareForStrictRequests(node, holders));
+    }
+
+    /** A strict write counts only replicas that can also say what they held before (P5). */
+    private int spareForStrictRequests(NodeSnapshot node, Set<Holders> holders) {
+        Stream<NodeSnapshot> writers =
+                writersOfNewKeys().filter(other -> other.report().answersReads(false));
+        return Math.min(
+                replicasOfWorstKey(reached(node, readers(false)), holders) - config().r(),
+                replicasOfWorstKey(reached(node, writers), holders) - config().w());
     }
 
     /**
@@ -413,7 +483,8 @@ public record ClusterSnapshot(
      * else all members (P15).
      */
     public int spareForLists() {
-        return spareForLists(node -> node.report().pending().isEmpty());
+        return spareForLists(
+                node -> node.report().answersReads(true) && node.report().pending().isEmpty());
     }
 
     public int spareForListsAfterCatchUp() {
@@ -421,18 +492,19 @@ public record ClusterSnapshot(
     }
 
     private int spareForLists(Predicate<NodeSnapshot> hasAllData) {
-        Set<List<NodeId>> owners = owners();
+        Set<Holders> owners = owners();
         return spareThroughAnyNode(node -> {
-            Stream<NodeSnapshot> complete = readers().filter(hasAllData);
+            Stream<NodeSnapshot> complete = coordinators().filter(hasAllData);
             int spare = replicasOfWorstKey(reached(node, complete), owners) - config().r();
             boolean reachesAll =
-                    members().allMatch(NodeSnapshot::reads) && unreachableFrom(node.id()).isEmpty();
+                    members().allMatch(other -> other.reads() && other.report().answersReads(true))
+                            && unreachableFrom(node.id()).isEmpty();
             return reachesAll ? Math.max(0, spare) : spare;
         });
     }
 
     /** {@code holders} has the sets of nodes that store the keys. */
-    private int spare(Set<List<NodeId>> holders) {
+    private int spare(Set<Holders> holders) {
         return spareThroughAnyNode(node -> spare(node, holders));
     }
 
@@ -446,7 +518,7 @@ public record ClusterSnapshot(
      */
     private int spareThroughAnyNode(ToIntFunction<NodeSnapshot> spare) {
         List<Integer> spares =
-                readers().map(spare::applyAsInt).sorted(Comparator.reverseOrder()).toList();
+                coordinators().map(spare::applyAsInt).sorted(Comparator.reverseOrder()).toList();
         int failed = 0;
         while (failed < spares.size() && spares.get(failed) >= failed) {
             failed++;
@@ -462,7 +534,7 @@ public record ClusterSnapshot(
         int ownersThatMeetEachKey = ring.members().staying().size() - config().n() + replicas;
         int needed = Math.max(ownersThatMeetEachKey, Math.max(config().r(), config().w()));
         int maxReached =
-                readers().mapToInt(node -> reached(node, healthy()).size()).max().orElse(0);
+                coordinators().mapToInt(node -> reached(node, writers()).size()).max().orElse(0);
         return Math.max(1, needed - maxReached);
     }
 

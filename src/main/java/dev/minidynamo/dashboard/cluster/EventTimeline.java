@@ -4,6 +4,7 @@ import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.NodeEvent;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The events of the agent and of all nodes, in one chronological list.
@@ -34,8 +37,15 @@ public final class EventTimeline {
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
     /**
+     * The text of an event that counts something, such as "12 keys pulled by anti-entropy." Nodes
+     * of all releases send the number only in the text.
+     */
+    private static final Pattern COUNTED =
+            Pattern.compile("(\\d{1,15}) (hint|key|stale replica|segment)s?( .*)");
+
+    /**
      * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
-     * it keeps its id, and {@code times} increases.
+     * it keeps its id, and its number or else {@code times} increases.
      */
     public record Event(
             long id,
@@ -104,6 +114,9 @@ public final class EventTimeline {
     public void addEventsOf(ClusterSnapshot snapshot) {
         for (NodeSnapshot node : snapshot.nodes()) {
             String process = node.id() + "@" + node.report().startedMillis();
+            lastSequence
+                    .keySet()
+                    .removeIf(old -> old.startsWith(node.id() + "@") && !old.equals(process));
             for (NodeEvent event : node.report().events()) {
                 if (event.sequence() > lastSequence.getOrDefault(process, 0L)) {
                     lastSequence.put(process, event.sequence());
@@ -140,6 +153,17 @@ public final class EventTimeline {
         listeners.forEach(listener -> listener.accept(event));
     }
 
+    /** Returns a text with the sum of the numbers of two events; null if they count nothing. */
+    private static @Nullable String sum(String earlier, String later) {
+        Matcher first = COUNTED.matcher(earlier);
+        Matcher second = COUNTED.matcher(later);
+        if (!first.matches() || !second.matches()) {
+            return null;
+        }
+        long sum = Long.parseLong(first.group(1)) + Long.parseLong(second.group(1));
+        return sum + " " + second.group(2) + "s" + second.group(3);
+    }
+
     private synchronized Event insert(
             long atMillis, String node, String category, String kind, String text) {
         Event last =
@@ -151,7 +175,11 @@ public final class EventTimeline {
         events.remove(last);
         long id = last == null ? nextId++ : last.id();
         int times = last == null ? 1 : last.times() + 1;
-        Event event = new Event(id, atMillis, node, category, kind, text, times);
+        String sum = last == null ? null : sum(last.text(), text);
+        Event event =
+                sum == null
+                        ? new Event(id, atMillis, node, category, kind, text, times)
+                        : new Event(id, atMillis, node, category, kind, sum, 1);
         events.add(event);
         events.sort(Comparator.comparingLong(Event::atMillis));
         if (events.size() > MAX_EVENTS) {

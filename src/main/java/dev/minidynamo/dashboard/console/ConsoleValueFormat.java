@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.console;
 
+import dev.minidynamo.api.JsonLineReader;
 import dev.minidynamo.api.ValueTextDecoder;
 
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public enum ConsoleValueFormat {
             JsonMapper.shared().readTree(text);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(
-                    "The value is not valid JSON: " + e.getOriginalMessage() + ".", e);
+                    "The value is not valid JSON: " + JsonLineReader.reasonOf(e) + ".", e);
         }
     }
 

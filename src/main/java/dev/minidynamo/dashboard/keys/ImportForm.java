@@ -79,6 +79,15 @@ public record ImportForm(
         return new ImportForm(upload, other, keepsExisting, folders);
     }
 
+    /** Returns this form with all of these folders chosen, or with none. */
+    public ImportForm choosing(List<PageImport.Folder> offered, boolean all) {
+        return new ImportForm(
+                upload,
+                options,
+                keepsExisting,
+                all ? offered.stream().map(PageImport.Folder::id).toList() : List.of());
+    }
+
     /** Returns null if neither the user nor the page has chosen one. */
     public @Nullable String prefix() {
         return options.has(ImportOption.PREFIX) ? options.text(ImportOption.PREFIX) : null;

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.JsonLineReader;
+
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
@@ -45,8 +47,7 @@ final class JsonText {
         } catch (StreamConstraintsException tooDeepOrLong) {
             return null;
         } catch (JacksonException e) {
-            // After its first clause, Jackson's message is about its own settings and tokens.
-            return problemAt(e.getLocation(), e.getOriginalMessage().split(": ", 2)[0]);
+            return problemAt(e.getLocation(), JsonLineReader.reasonOf(e));
         }
     }
 

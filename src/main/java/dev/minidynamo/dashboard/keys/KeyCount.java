@@ -1,11 +1,14 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.storage.KeyFolderPage.Tally;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -15,25 +18,66 @@ import java.util.stream.Collectors;
  *
  * @param certain whether all owners that have answered have the same keys, and are enough for a
  *     read
+ * @param sameSize whether these owners also have the same number of bytes
  * @param shares by node; none if the nodes have not counted
  */
-public record KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
+public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<String, Share> shares) {
+
+    KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
+        this(tally, certain, true, shares);
+    }
 
     /**
      * What one node has of these keys.
      *
      * @param owned how many of the keys it owns
-     * @param old whether its copy of a single key lacks the last write
+     * @param old whether any of its copies lacks the last write
+     * @param oldKeys how many are known to lack it
+     * @param foreign how many of its copies belong to other nodes
      */
-    public record Share(long keys, long owned, boolean old) {}
+    public record Share(long keys, long owned, boolean old, long oldKeys, long foreign) {
+
+        Share(long keys, long owned, boolean old) {
+            this(keys, owned, old, 0, 0);
+        }
+
+        /** Returns the length of the bar: the keys that the node owns, and has up to date. */
+        public long current() {
+            return keys - oldKeys - foreign;
+        }
+
+        /** There is no bar if an unknown number of copies is old. */
+        public boolean hasBar() {
+            return owned > 0 && (!old || oldKeys > 0);
+        }
+
+        /** Says how the node differs from the others; empty if it does not. */
+        public String remark() {
+            long lacking = owned - current();
+            if (lacking > 0) {
+                return DisplayFormat.number(lacking)
+                        + (oldKeys == 0 ? " missing" : lacking > oldKeys ? " to get" : " old");
+            }
+            if (old) {
+                return "some are old";
+            }
+            if (foreign > 0) {
+                return DisplayFormat.number(foreign) + " to move";
+            }
+            return lacking == 0 ? "" : DisplayFormat.number(-lacking) + " only here";
+        }
+    }
 
     /**
      * @param counts for each node that has answered, its tallies by their owners
      * @param enough whether these nodes are known to have every acknowledged write
+     * @param behind the nodes that have missed writes. The versions of the others differ only
+     *     because they have counted at different moments.
      */
-    static KeyCount of(Map<String, Map<String, Tally>> counts, boolean enough) {
+    static KeyCount of(Map<String, Map<String, Tally>> counts, boolean enough, Set<String> behind) {
         Map<String, Tally> chosen = new HashMap<>();
         boolean agreed = true;
+        boolean sameSize = true;
         for (String owners :
                 counts.values().stream()
                         .flatMap(byOwners -> byOwners.keySet().stream())
@@ -48,21 +92,58 @@ public record KeyCount(Tally tally, boolean certain, Map<String, Share> shares) 
                             .toList();
             Tally middle = tallies.isEmpty() ? Tally.NONE : tallies.get(tallies.size() / 2);
             chosen.put(owners, middle);
-            agreed &=
-                    tallies.stream()
-                            .allMatch(one ->
-                                    one.keyHash() == middle.keyHash()
-                                            && one.bytes() == middle.bytes());
+            agreed &= tallies.stream().allMatch(one -> one.keyHash() == middle.keyHash());
+            sameSize &= tallies.stream().allMatch(one -> one.bytes() == middle.bytes());
         }
         Map<String, Share> shares = new HashMap<>();
-        counts.forEach((node, byOwners) -> shares.put(node, share(node, byOwners, chosen)));
-        return new KeyCount(sum(chosen), enough && agreed, shares);
+        counts.keySet().forEach(node -> shares.put(node, share(node, counts, chosen, behind)));
+        return new KeyCount(sum(chosen), enough && agreed, sameSize, shares);
     }
 
-    private static Share share(String node, Map<String, Tally> has, Map<String, Tally> chosen) {
-        Map<String, Tally> owned = new HashMap<>(chosen);
-        owned.keySet().removeIf(owners -> !isOwner(node, owners));
-        return new Share(sum(has).keys(), sum(owned).keys(), false);
+    /**
+     * Example: n1 has 100 keys, and 60 of them were written since n2 left. n2 has 90 keys, and 20
+     * that are as recent. So it lacks 40 writes: 10 keys are missing, and 30 are old.
+     */
+    private static Share share(
+            String node,
+            Map<String, Map<String, Tally>> counts,
+            Map<String, Tally> chosen,
+            Set<String> behind) {
+        Map<String, Tally> has = counts.getOrDefault(node, Map.of());
+        long owned = 0;
+        long foreign = 0;
+        long oldKeys = 0;
+        boolean differs = false;
+        for (var entry : chosen.entrySet()) {
+            String owners = entry.getKey();
+            Tally own = has.getOrDefault(owners, Tally.NONE);
+            if (!isOwner(node, owners)) {
+                foreign += own.keys();
+                continue;
+            }
+            owned += entry.getValue().keys();
+            Tally newest = newest(counts, owners, behind);
+            if (behind.contains(node) && own.cellHash() != 0 && newest.cellHash() != 0) {
+                long missing = Math.max(0, newest.keys() - own.keys());
+                oldKeys += Math.clamp(newest.recent() - own.recent() - missing, 0, own.keys());
+                differs |= own.keyHash() == newest.keyHash() && own.cellHash() != newest.cellHash();
+            }
+        }
+        return new Share(sum(has).keys(), owned, differs || oldKeys > 0, oldKeys, foreign);
+    }
+
+    /** Returns the tally of an owner that is not behind or, if all are, has most recent writes. */
+    private static Tally newest(
+            Map<String, Map<String, Tally>> counts, String owners, Set<String> behind) {
+        Function<String, Tally> tallyOf =
+                node -> counts.getOrDefault(node, Map.of()).getOrDefault(owners, Tally.NONE);
+        return counts.keySet().stream()
+                .filter(node -> isOwner(node, owners))
+                .max(
+                        Comparator.comparing((String node) -> !behind.contains(node))
+                                .thenComparingLong(node -> tallyOf.apply(node).recent()))
+                .map(tallyOf)
+                .orElse(Tally.NONE);
     }
 
     static boolean isOwner(String node, String owners) {
@@ -76,5 +157,9 @@ public record KeyCount(Tally tally, boolean certain, Map<String, Share> shares) 
     /** Returns "about " if the count is not certain. */
     public String about() {
         return certain ? "" : "about ";
+    }
+
+    public String aboutSize() {
+        return sameSize ? about() : "about ";
     }
 }

@@ -23,6 +23,7 @@ public final class KeyJob {
     private volatile boolean stopping;
     private volatile @Nullable Result result;
     private volatile boolean dismissed;
+    private volatile boolean successSeen;
 
     /**
      * Creates a job that has not run yet.
@@ -81,6 +82,16 @@ public final class KeyJob {
     /** Takes the result off the list of keys; does nothing while the job runs. */
     void dismiss() {
         dismissed = result != null;
+    }
+
+    /** Records that a page shows the job as it is now. */
+    void markSeen() {
+        Result shown = result;
+        successSeen = shown != null && shown.good;
+    }
+
+    boolean successSeen() {
+        return successSeen;
     }
 
     void report(String text, long done, long all) {

@@ -36,6 +36,11 @@ public class KeyJobs {
         return jobs.values().stream().filter(job -> !job.dismissed()).toList();
     }
 
+    /** Dismisses the successes that a page has shown, so that only failures and news stay. */
+    synchronized void dismissSeen() {
+        jobs.values().stream().filter(KeyJob::successSeen).forEach(KeyJob::dismiss);
+    }
+
     /**
      * Starts a job; throws a {@link KeysException} if that is not possible now. The form chooses
      * the id, so a form that is sent twice starts one job.

@@ -57,7 +57,13 @@ final class KeyListCache {
     }
 
     /** Each write appends a record. A value expires without one, but changes the live keys. */
-    record NodeState(String id, long startedMillis, long records, long liveKeys, boolean hinted) {
+    record NodeState(
+            String id,
+            long startedMillis,
+            long records,
+            long liveKeys,
+            boolean hinted,
+            boolean behind) {
 
         static NodeState of(ClusterSnapshot snapshot, NodeSnapshot node) {
             return new NodeState(
@@ -65,7 +71,8 @@ final class KeyListCache {
                     node.report().startedMillis(),
                     node.report().store().log().appended(),
                     node.report().store().liveKeys(),
-                    snapshot.hintsFor(node.id()) > 0);
+                    snapshot.hintsFor(node.id()) > 0,
+                    snapshot.isBehind(node));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderQuery;
 
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /** Makes the list of the page Keys from what each node counts of its own copies. */
 @Service
@@ -82,9 +84,11 @@ public class KeyListService {
 
     private Count count(KeyFolderQuery query, String cursor, ClusterSnapshot snapshot) {
         long atMillis = System.currentTimeMillis();
+        long sinceMillis = snapshot.oldestHintMillis();
         Answers answers = new Answers();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            snapshot.running().forEach(node -> threads.execute(() -> ask(node, query, answers)));
+            snapshot.running()
+                    .forEach(node -> threads.execute(() -> ask(node, query, sinceMillis, answers)));
         }
         Set<String> counted = answers.pages.keySet();
         boolean quorum = hasEveryWrite(snapshot, counted);
@@ -92,10 +96,19 @@ public class KeyListService {
         if (counted.isEmpty() || (!quorum && !answers.refusing.isEmpty())) {
             listing = keys.list(query, cursor, NOT_COUNTED);
         } else {
-            // Hints can have writes that all of these nodes lack.
-            boolean noHints = counted.stream().allMatch(node -> snapshot.hintsFor(node) == 0);
+            Set<String> behind =
+                    snapshot.running()
+                            .filter(snapshot::isBehind)
+                            .map(NodeSnapshot::id)
+                            .collect(Collectors.toSet());
             String caveat = quorum ? "" : KeysService.BELOW_QUORUM;
-            listing = KeyListing.of(query, answers.pages, quorum && noHints, caveat);
+            listing =
+                    KeyListing.of(
+                            query,
+                            answers.pages,
+                            quorum && !mayAllLackAHint(snapshot, counted),
+                            behind,
+                            caveat);
         }
         return new Count(
                 listing.withValues(keys.compare(listing.keys(), snapshot)),
@@ -103,12 +116,16 @@ public class KeyListService {
                 answers.failed ? null : KeyListCache.State.of(snapshot));
     }
 
-    private void ask(NodeSnapshot node, KeyFolderQuery query, Answers answers) {
+    private void ask(NodeSnapshot node, KeyFolderQuery query, long sinceMillis, Answers answers) {
         Body body = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query));
         try {
             Response answer =
                     http.send(
-                            "POST", node.view().address(), "/copies/folders", body, COUNT_TIMEOUT);
+                            "POST",
+                            node.view().address(),
+                            "/copies/folders?since=" + sinceMillis,
+                            body,
+                            COUNT_TIMEOUT);
             KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
             if (page != null) {
                 answers.pages.put(node.id(), page);
@@ -120,6 +137,16 @@ public class KeyListService {
         } catch (IOException noAnswer) {
             answers.failed = true;
         }
+    }
+
+    /** Whether hints wait for all of these nodes that own some key. */
+    private static boolean mayAllLackAHint(ClusterSnapshot snapshot, Set<String> nodes) {
+        return snapshot.ring().preferenceLists().stream()
+                .anyMatch(list ->
+                        list.owners().stream()
+                                .map(NodeId::value)
+                                .filter(nodes::contains)
+                                .allMatch(owner -> snapshot.hintsFor(owner) > 0));
     }
 
     /** Whether these nodes include, for every key, one of any W of its owners. */

@@ -67,6 +67,20 @@ public record KeyListing(
                     : new Row(key, folder, parent, name, count, expiresAtMillis, List.of());
         }
 
+        /**
+         * Returns how much of the generated table is written while it goes into this folder, and
+         * else 100. The bars grow with it.
+         */
+        public int percentWritten(List<KeyJob> jobs) {
+            return jobs.stream()
+                    .filter(job ->
+                            job.result() == null && job.title().equals(SampleTable.JOB_TITLE))
+                    .filter(job -> job.list().prefix().equals(key))
+                    .mapToInt(KeyJob::percent)
+                    .min()
+                    .orElse(100);
+        }
+
         private Row withValuesOf(CellPreview copy) {
             boolean hasText =
                     copy.unreadable()
@@ -85,9 +99,14 @@ public record KeyListing(
      * Merges the pages of the nodes, which have one row more than the result.
      *
      * @param enough whether these nodes are known to have every acknowledged write
+     * @param behind those that have missed writes
      */
     static KeyListing of(
-            KeyFolderQuery query, Map<String, KeyFolderPage> pages, boolean enough, String caveat) {
+            KeyFolderQuery query,
+            Map<String, KeyFolderPage> pages,
+            boolean enough,
+            Set<String> behind,
+            String caveat) {
         NavigableMap<String, Map<String, KeyFolderPage.Row>> byName = new TreeMap<>(query::compare);
         Map<String, Map<String, Tally>> totals = new HashMap<>();
         pages.forEach((node, page) -> {
@@ -104,9 +123,9 @@ public record KeyListing(
         }
         List<Row> rows =
                 byName.values().stream()
-                        .map(byNode -> merge(query, pages.keySet(), byNode, enough))
+                        .map(byNode -> merge(query, pages.keySet(), byNode, enough, behind))
                         .toList();
-        return new KeyListing(rows, KeyCount.of(totals, enough), next, caveat);
+        return new KeyListing(rows, KeyCount.of(totals, enough, behind), next, caveat);
     }
 
     /** A folder that has only one key is shown as this key. */
@@ -114,11 +133,12 @@ public record KeyListing(
             KeyFolderQuery query,
             Set<String> nodes,
             Map<String, KeyFolderPage.Row> byNode,
-            boolean enough) {
+            boolean enough,
+            Set<String> behind) {
         Map<String, Map<String, Tally>> counts = new HashMap<>();
         nodes.forEach(node -> counts.put(node, Map.of()));
         byNode.forEach((node, row) -> counts.put(node, row.byOwners()));
-        KeyCount count = KeyCount.of(counts, enough);
+        KeyCount count = KeyCount.of(counts, enough, behind);
         KeyFolderPage.Row newest =
                 Collections.max(
                         byNode.values(), Comparator.comparingLong(row -> sum(row).newestMillis()));

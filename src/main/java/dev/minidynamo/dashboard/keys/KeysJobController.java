@@ -62,6 +62,7 @@ class KeysJobController {
         try {
             if (!form.upload().isEmpty()) {
                 Upload upload = uploads.get(form.upload());
+                upload.noteFolder(form.prefix());
                 page.addObject("upload", upload)
                         .addObject("preview", imports.preview(upload, form));
             }
@@ -153,6 +154,7 @@ class KeysJobController {
                     "The dashboard no longer knows this import or deletion. If it was restarted,"
                             + " the work has ended where it was.");
         }
+        job.markSeen();
         return frame.view("keys-job").addObject("job", job).addObject("result", job.result());
     }
 

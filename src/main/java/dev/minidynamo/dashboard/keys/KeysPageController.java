@@ -37,6 +37,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -85,6 +86,7 @@ class KeysPageController {
 
     @GetMapping("/keys")
     ModelAndView show() {
+        jobs.dismissSeen();
         KeysAddress address;
         try {
             address = frame.address();
@@ -326,7 +328,7 @@ class KeysPageController {
         return frame.view(template)
                 .addAllObjects(list)
                 .addObject("prefixParts", KeyPart.of(address.prefix()))
-                .addObject("jobs", jobs.shown());
+                .addObject("jobs", shownJobs());
     }
 
     private ModelAndView withCopies(
@@ -422,5 +424,11 @@ class KeysPageController {
     @ExceptionHandler
     ProblemDetail refuse(IllegalArgumentException invalid) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, invalid.getMessage());
+    }
+
+    private List<KeyJob> shownJobs() {
+        List<KeyJob> shown = jobs.shown();
+        shown.forEach(KeyJob::markSeen);
+        return shown;
     }
 }

@@ -12,6 +12,7 @@ import dev.minidynamo.client.bulk.KeyImport;
 import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.client.files.ImportFile;
 import dev.minidynamo.client.files.ImportOption;
+import dev.minidynamo.client.files.ImportOptions;
 import dev.minidynamo.client.files.ImportQuestion;
 import dev.minidynamo.client.files.ImportTrials;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -79,15 +80,12 @@ public class PageImport {
             List<Folder> folders,
             List<Entry> first,
             ImportCheck check,
+            List<String> notes,
             FileFolders file,
             @Nullable String refusal) {
 
         public long keys() {
             return folders.stream().filter(Folder::chosen).mapToLong(Folder::inFile).sum();
-        }
-
-        public List<String> notes() {
-            return sentences(check.summary().stream());
         }
 
         public boolean canStart() {
@@ -174,7 +172,7 @@ public class PageImport {
                 throw new InvalidInputException("the file has no entries.");
             }
             form = form.with(result.options());
-            return new Preview(form, file, null, plan(form, check.folders(), result.check()), 100);
+            return new Preview(form, file, null, plan(form, check.folders(), result), 100);
         } catch (InvalidInputException e) {
             return new Preview(form, file, Problem.of(e.sentence(), e), null, 0);
         } catch (IOException e) {
@@ -203,7 +201,7 @@ public class PageImport {
         }
     }
 
-    private Plan plan(ImportForm form, FileFolders file, ImportCheck check) {
+    private Plan plan(ImportForm form, FileFolders file, ImportTrials.Result result) {
         Map<String, StoreFolderCounts.Count> inStore = store.of(file);
         Map<String, FileFolders.Contents> all = file.all();
         List<Folder> folders = new ArrayList<>();
@@ -234,7 +232,8 @@ public class PageImport {
                         .flatMap(contents -> contents.first.stream())
                         .limit(ImportCheck.FIRST_ENTRIES)
                         .toList(),
-                check,
+                result.check(),
+                sentences(result.ledger().forPage(result.check().summary()).stream()),
                 file,
                 chosen.stream()
                         .map(contents -> contents.problem)
@@ -294,6 +293,29 @@ public class PageImport {
                                 ::run);
     }
 
+    /** Starts to import the {@link SampleTable}, which needs no check. */
+    void startSample(String id, KeysAddress folder) {
+        ImportOptions options =
+                ImportOptions.NONE
+                        .with(ImportOption.KEY, SampleTable.KEY_COLUMN)
+                        .with(ImportOption.PREFIX, SampleTable.PREFIX);
+        jobs.start(
+                id,
+                SampleTable.JOB_TITLE,
+                folder,
+                job -> {
+                    String upload = uploads.add(SampleTable.NAME, SampleTable.generate()).id();
+                    ImportForm form = new ImportForm(upload, options, false, null);
+                    return new Run(
+                                    job,
+                                    uploads.take(upload),
+                                    form,
+                                    _ -> true,
+                                    KeyApiDescription.UNKNOWN)
+                            ::run;
+                });
+    }
+
     /** One import. It passes the entries on until the user stops it. */
     private final class Run {
 
@@ -338,7 +360,7 @@ public class PageImport {
                                         ? List.of("The import was stopped.", stored())
                                         : List.of(stored()));
                 text.addAll(counts.summary());
-                text.addAll(file.ledger().summary(storing.repeated()));
+                text.addAll(file.ledger().forPage(file.ledger().summary(storing.repeated())));
                 return new KeyJob.Result(!stopped, String.join(" ", sentences(text.stream())));
             } catch (ClientException e) {
                 return new KeyJob.Result(false, StringUtils.capitalize(e.sentence()));

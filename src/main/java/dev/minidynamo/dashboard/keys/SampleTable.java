@@ -10,6 +10,9 @@ import java.util.SplittableRandom;
 final class SampleTable {
 
     static final String NAME = "customer.csv";
+    static final String JOB_TITLE = "Import " + NAME;
+    static final String PREFIX = "customer/";
+    static final String KEY_COLUMN = "id";
     static final int ROWS = 100_000;
 
     private static final List<String> CITIES =

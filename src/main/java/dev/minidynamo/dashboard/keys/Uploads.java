@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient.Body;
@@ -21,6 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -50,6 +52,7 @@ public class Uploads {
         private final FileChannel file;
         private volatile long size;
         private @Nullable UploadCheck check;
+        private @Nullable String folder;
 
         private Upload(String name, String type) throws IOException {
             this.name = name;
@@ -80,6 +83,21 @@ public class Uploads {
                 throw new KeysException("This file is too large for a value.");
             }
             return new Body(type, open(_ -> {}).readAllBytes());
+        }
+
+        /**
+         * Remembers the folder in which the user has chosen the file: the prefix of its first
+         * preview.
+         */
+        synchronized void noteFolder(@Nullable String prefix) {
+            if (folder == null) {
+                folder = Objects.requireNonNullElse(prefix, "");
+            }
+        }
+
+        /** Returns the parameter of an address that names this folder, or an empty text. */
+        public synchronized String folderParameter() {
+            return folder == null || folder.isEmpty() ? "" : "prefix=" + EncodedKey.encode(folder);
         }
 
         private synchronized boolean isChecked() {

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
@@ -94,12 +95,11 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         addClause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
         addClause(faults, snapshot.outOfMemory(), "out of memory for keys");
         addClause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
-        List<NodeSnapshot> catchingUp =
-                snapshot.catchingUp().stream().filter(NodeSnapshot::healthy).toList();
+        List<NodeSnapshot> catchingUp = snapshot.catchingUp();
         addClause(
                 faults,
                 ids(catchingUp.stream().filter(node -> node.awaited().isEmpty()).toList()),
-                "catching up");
+                CatchUpProgress.WORD);
         for (NodeSnapshot node : catchingUp) {
             if (!node.awaited().isEmpty()) {
                 faults.add(
@@ -164,20 +164,25 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     /** Says which requests fail; returns {@code otherwise} if none do. */
     private String describeFailingRequests(String otherwise) {
+        if (!snapshot.takesWrites() && !snapshot.answersReads()) {
+            return "reads and writes are refused";
+        }
+        List<String> failing = new ArrayList<>();
         if (!snapshot.takesWrites()) {
-            return snapshot.answersReads() ? "writes are refused" : "reads and writes are refused";
-        }
-        if (snapshot.refusesNewKeys()) {
-            return "new keys are refused";
-        }
-        if (!snapshot.refusingWrites().isEmpty()) {
-            return "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites());
+            failing.add("writes are refused");
+        } else if (snapshot.refusesNewKeys()) {
+            failing.add("new keys are refused");
+        } else if (!snapshot.refusingWrites().isEmpty()) {
+            failing.add(
+                    "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites()));
         }
         if (!snapshot.answersReads()) {
-            return "reads are refused";
+            failing.add("reads are refused");
+        } else if (!snapshot.readsEveryKey()) {
+            failing.add("some keys cannot be read");
         }
-        if (!snapshot.readsEveryKey()) {
-            return "some keys cannot be read";
+        if (!failing.isEmpty()) {
+            return String.join(", and ", failing);
         }
         return snapshot.refusesDefaultRequests() ? "strict requests fail for some keys" : otherwise;
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
@@ -49,7 +50,8 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                         && snapshot.outOfMemory().isEmpty()
                         && snapshot.reportedProblem().isEmpty()
                         && snapshot.onAnotherRing().isEmpty()
-                        && snapshot.spare() >= snapshot.spareAfterCatchUp();
+                        && snapshot.spare() >= snapshot.spareAfterCatchUp()
+                        && (snapshot.catchingUp().isEmpty() || snapshot.keys() == 0);
         return healthy ? "ok" : "degraded";
     }
 
@@ -67,7 +69,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
             parts.add("some keys cannot be read");
         }
         for (NodeSnapshot node : snapshot.nodes()) {
-            if (!node.healthy()) {
+            if (snapshot.catchUpOf(node).isPresent()) {
+                parts.add(node.id() + " " + CatchUpProgress.WORD);
+            } else if (!node.healthy()) {
                 String state = node.id() + " " + node.condition().word();
                 long ageMillis = snapshot.atMillis() - node.sinceMillis();
                 parts.add(withFigures ? state + " " + DisplayFormat.duration(ageMillis) : state);

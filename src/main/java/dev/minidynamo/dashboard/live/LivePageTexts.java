@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -81,8 +82,11 @@ final class LivePageTexts {
         String id = node.id() + ".";
         NodeCondition condition = node.condition();
         values.put(id + "condition", condition.key());
-        values.put(id + "icon", "#icon-" + condition.key());
-        values.put(id + "word", action.isEmpty() ? condition.word() : action);
+        boolean catchingUp = snapshot.catchUpOf(node).isPresent();
+        values.put(id + "catching-up", flag(catchingUp));
+        values.put(id + "icon", catchingUp ? "#icon-catching-up" : "#icon-" + condition.key());
+        String word = catchingUp ? CatchUpProgress.WORD : condition.word();
+        values.put(id + "word", action.isEmpty() ? word : action);
         values.put(id + "detail", detail(node));
         values.put(id + "state", state(node));
         values.put(id + "asof", asOf(node));
@@ -181,7 +185,7 @@ final class LivePageTexts {
         if (node.view().controllable() && !node.view().pausable()) {
             return "cannot be paused, because its system has no SIGSTOP";
         }
-        return node.healthy() && !node.report().synchronised() ? "not yet synchronised" : "";
+        return "";
     }
 
     private static String version(NodeReport node) {
@@ -222,11 +226,7 @@ final class LivePageTexts {
         if (!node.awaited().isEmpty()) {
             return "waits for " + DisplayFormat.list(node.awaited());
         }
-        int pendingPartitions = node.report().pending().cardinality();
-        double owned = ring.ownership(id) * Ring.PARTITIONS * snapshot.config().n();
-        return pendingPartitions == 0 || owned == 0 || ring.members().epoch() == 0
-                ? ""
-                : (int) (100 - 100 * pendingPartitions / owned) + " % caught up";
+        return snapshot.catchUpOf(node).map(CatchUpProgress::text).orElse("");
     }
 
     private String asOf(NodeSnapshot node) {

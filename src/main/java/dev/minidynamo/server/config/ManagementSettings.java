@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The properties {@code management.*} that the user has set. A node has only a part of Spring
@@ -60,6 +62,12 @@ public final class ManagementSettings {
             Pattern.compile(
                     "\\b(quorum|storage|hints|clock|nodesFile|problems|cluster|diskSpace|ssl)\\b");
 
+    private static final Set<String> COMMON_COMPONENTS =
+            Set.of("*", "ping", "livenessState", "readinessState");
+
+    private static final Set<String> NODE_COMPONENTS =
+            Set.of("quorum", "storage", "hints", "clock", "nodesFile", "problems");
+
     private static final Pattern GROUP_MEMBERS =
             Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*");
 
@@ -87,6 +95,50 @@ public final class ManagementSettings {
                                             "management.endpoint.health.validate-group-membership",
                                             false)));
         }
+    }
+
+    /**
+     * Keeps a probe whose group names only components of other processes, for which Spring Boot
+     * would answer 404. A dashboard gets its usual probe. Any other process adds its liveness,
+     * which changes no result.
+     */
+    public static void keepProbes(ConfigurableEnvironment environment, boolean dashboard) {
+        Map<String, Object> groups = new TreeMap<>();
+        for (String probe : List.of("liveness", "readiness")) {
+            String name = "management.endpoint.health.group." + probe + ".include";
+            Set<String> named =
+                    Binder.get(environment)
+                            .bind(name, Bindable.setOf(String.class))
+                            .orElseGet(Set::of);
+            if (!named.isEmpty()
+                    && named.stream().allMatch(COMPONENT_OF_ONE_KIND.asMatchPredicate())) {
+                boolean usual = dashboard && NODE_COMPONENTS.containsAll(named);
+                groups.put(
+                        name,
+                        String.join(",", named) + "," + (usual ? probe : "liveness") + "State");
+            }
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource("probes", groups));
+    }
+
+    /**
+     * Returns a warning for each component of a health group that no process of this program has.
+     */
+    public static List<String> unknownComponents(ConfigurableEnvironment environment) {
+        return given(environment).stream()
+                .filter(name -> GROUP_MEMBERS.matcher(normalise(name)).matches())
+                .flatMap(name -> Stream.of(environment.getProperty(name, "").split(",", -1)))
+                .map(String::strip)
+                .filter(name ->
+                        !name.isEmpty()
+                                && !COMMON_COMPONENTS.contains(name)
+                                && !COMPONENT_OF_ONE_KIND.matcher(name).matches())
+                .distinct()
+                .map(name ->
+                        "A health group names the component "
+                                + name
+                                + ", which Mini Dynamo does not have.")
+                .toList();
     }
 
     /** Whether the user has set a property that a node obeys. */

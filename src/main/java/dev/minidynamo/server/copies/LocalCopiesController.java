@@ -84,14 +84,16 @@ public final class LocalCopiesController {
 
     /** Changes nothing. The method is POST because a long prefix does not fit into a URL twice. */
     @PostMapping("/copies/folders")
-    ResponseEntity<String> folders(@RequestBody KeyFolderQuery query) {
+    ResponseEntity<String> folders(
+            @RequestBody KeyFolderQuery query, @RequestParam(defaultValue = "0") long since) {
         return this.<KeyFolderPage>read(done ->
                 new KeyFolderScan(
                                 node.environment().scheduler(),
                                 node.store().cells(),
                                 node.ring(),
                                 query,
-                                node.failureDetector().clusterMillis())
+                                node.failureDetector().clusterMillis(),
+                                since)
                         .run(done));
     }
 

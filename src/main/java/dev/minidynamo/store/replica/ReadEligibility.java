@@ -45,7 +45,7 @@ public enum ReadEligibility {
      * Whether a node in this state may answer a read. Some states allow only sloppy reads, which
      * may miss an acknowledged write.
      */
-    boolean allows(boolean sloppy) {
+    public boolean allows(boolean sloppy) {
         return this == YES || (sloppy && (this == FEWER_READS || this == CUT_OFF));
     }
 }

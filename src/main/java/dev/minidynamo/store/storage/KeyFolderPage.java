@@ -34,17 +34,26 @@ public record KeyFolderPage(List<Row> rows, Map<String, Tally> total) {
      *
      * @param keyHash is equal for equal sets of keys
      * @param newestMillis the time of the last write
+     * @param cellHash is equal for equal copies; 0 from older nodes
+     * @param recent the number of copies that were written since the time that the request names
      */
-    public record Tally(long keys, long bytes, long keyHash, long newestMillis) {
+    public record Tally(
+            long keys, long bytes, long keyHash, long newestMillis, long cellHash, long recent) {
 
         public static final Tally NONE = new Tally(0, 0, 0, 0);
+
+        public Tally(long keys, long bytes, long keyHash, long newestMillis) {
+            this(keys, bytes, keyHash, newestMillis, 0, 0);
+        }
 
         public Tally plus(Tally other) {
             return new Tally(
                     keys + other.keys,
                     bytes + other.bytes,
                     keyHash + other.keyHash,
-                    Math.max(newestMillis, other.newestMillis));
+                    Math.max(newestMillis, other.newestMillis),
+                    cellHash + other.cellHash,
+                    recent + other.recent);
         }
     }
 }

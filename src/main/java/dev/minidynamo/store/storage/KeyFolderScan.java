@@ -33,6 +33,7 @@ public final class KeyFolderScan {
     private final Ring ring;
     private final KeyFolderQuery query;
     private final long nowMillis;
+    private final long sinceMillis;
 
     private final byte[] prefix;
     private final Predicate<String> matcher;
@@ -40,17 +41,22 @@ public final class KeyFolderScan {
     private final NavigableMap<String, Row> rows;
     private final Map<String, Tally> total = new TreeMap<>();
 
+    /**
+     * @param sinceMillis the time from which a write counts as {@link Tally#recent}
+     */
     public KeyFolderScan(
             Scheduler scheduler,
             IndexedCellLog log,
             Ring ring,
             KeyFolderQuery query,
-            long nowMillis) {
+            long nowMillis,
+            long sinceMillis) {
         this.scheduler = scheduler;
         this.index = log.index();
         this.ring = new Ring(ring);
         this.query = query;
         this.nowMillis = nowMillis;
+        this.sinceMillis = sinceMillis;
         this.prefix = query.prefix().getBytes(StandardCharsets.ISO_8859_1);
         this.matcher = query.matcher();
         this.rows = new TreeMap<>(query::compare);
@@ -103,7 +109,14 @@ public final class KeyFolderScan {
     }
 
     private void count(String key, Slot slot, String owners) {
-        Tally one = new Tally(1, slot.valueBytes(), slot.token(), slot.wallMillis());
+        Tally one =
+                new Tally(
+                        1,
+                        slot.valueBytes(),
+                        slot.token(),
+                        slot.wallMillis(),
+                        slot.hash(),
+                        slot.wallMillis() >= sinceMillis ? 1 : 0);
         total.merge(owners, one, Tally::plus);
         String name = query.rowOf(key);
         if ((rows.size() == query.limit() && query.compare(name, rows.lastKey()) > 0)

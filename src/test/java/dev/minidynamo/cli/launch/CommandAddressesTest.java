@@ -24,7 +24,8 @@ class CommandAddressesTest extends CommandLineFixture {
         KeyValueStub stub = new KeyValueStub(_ -> 200);
         stub.answerWith(
                 """
-                {"self": "%s", "peers": {"peers": []}, "hints": {"count": 7}, "antiEntropy": {}, "store": {"log": {}},
+                {"self": "%s", "node": "%<s", "synchronised": true, "peers": {"peers": []},
+                 "hints": {"count": 7, "targets": []}, "antiEntropy": {}, "store": {"log": {}},
                  "nodes": [{"id": "n1", "address": "127.0.0.1:1", "answers": true},
                            {"id": "n2", "address": "127.0.0.1:2", "answers": true},
                            {"id": "n3", "address": "127.0.0.1:3", "answers": %s}]}

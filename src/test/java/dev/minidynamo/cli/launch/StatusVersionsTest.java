@@ -49,7 +49,7 @@ class StatusVersionsTest extends CommandLineFixture {
             String answer =
                     """
                     {%s "nodes": [{"id": "n1", "address": "%s"}, {"id": "n2", "address": "%s"}],
-                     "peers": {"peers": []}, "hints": {}, "antiEntropy": {}, "store": {"log": {}}}
+                     "peers": {"peers": []}, "node": "n1", "synchronised": true, "hints": {"targets": []}, "antiEntropy": {}, "store": {"log": {}}}
                     """;
             String first = n1.uri().getAuthority();
             String second = n2.uri().getAuthority();

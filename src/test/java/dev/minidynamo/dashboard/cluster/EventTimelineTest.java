@@ -101,9 +101,13 @@ class EventTimelineTest {
         timeline.add("n1", "hints", "hint stored", "1 hint stored.");
         timeline.add("n2", "hints", "hint stored", "4 hints stored.");
         timeline.add("n1", "hints", "hint stored", "12 hints stored.");
-        assertThat(texts()).containsExactly("12 hints stored.", "4 hints stored.");
-        assertThat(timeline.newestFirst().getFirst().times()).isEqualTo(2);
+        assertThat(texts()).containsExactly("13 hints stored.", "4 hints stored.");
+        assertThat(timeline.newestFirst().getFirst().times()).isOne();
         assertThat(told.getLast().id()).isEqualTo(told.getFirst().id());
+
+        timeline.add("n1", "storage", "snapshot", "It took 3 ms.");
+        timeline.add("n1", "storage", "snapshot", "It took 5 ms.");
+        assertThat(timeline.newestFirst().getFirst().times()).isEqualTo(2);
     }
 
     @Test

@@ -41,7 +41,8 @@ class KeyListCacheTest {
     }
 
     private static State after(long writes) {
-        return new State(0, KEYS, List.of(new KeyListCache.NodeState("n1", 0, writes, 0, false)));
+        return new State(
+                0, KEYS, List.of(new KeyListCache.NodeState("n1", 0, writes, 0, false, false)));
     }
 
     /** Returns how often each list is counted in the minute after its first count. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +62,7 @@ class KeyListingTest {
                         "n4",
                         folder(Map.of(SECOND, keys(4))));
 
-        KeyCount count = KeyListing.of(QUERY, pages, true, "").rows().getFirst().count();
+        KeyCount count = KeyListing.of(QUERY, pages, true, Set.of(), "").rows().getFirst().count();
 
         assertThat(count.tally().keys()).isEqualTo(11);
         assertThat(count.tally().bytes()).isEqualTo(110);
@@ -75,7 +76,8 @@ class KeyListingTest {
                                 new Share(11, 11, false),
                                 "n4",
                                 new Share(4, 4, false)));
-        assertThat(KeyListing.of(QUERY, pages, false, "").total().about()).isEqualTo("about ");
+        assertThat(KeyListing.of(QUERY, pages, false, Set.of(), "").total().about())
+                .isEqualTo("about ");
     }
 
     @ParameterizedTest
@@ -85,12 +87,53 @@ class KeyListingTest {
         KeyFolderPage other = folder(Map.of(FIRST, new Tally(keys, 10 * keys, hash, 1)));
 
         KeyCount count =
-                KeyListing.of(QUERY, Map.of("n1", whole, "n2", other, "n3", whole), true, "")
+                KeyListing.of(
+                                QUERY,
+                                Map.of("n1", whole, "n2", other, "n3", whole),
+                                true,
+                                Set.of(),
+                                "")
                         .total();
 
         assertThat(count.tally().keys()).isEqualTo(7);
         assertThat(count.certain()).isFalse();
         assertThat(count.shares().get("n2")).isEqualTo(new Share(keys, 7, false));
+    }
+
+    @Test
+    void theBarOfANodeThatIsBehindLeavesOutItsOldCopies() {
+        assertThat(shareOf(new Tally(100, 5, 1, 1, 8, 20), true)).isEqualTo("60: 40 old");
+        assertThat(shareOf(new Tally(90, 5, 2, 1, 8, 20), true)).isEqualTo("60: 40 to get");
+        assertThat(shareOf(new Tally(60, 5, 2, 1, 8, 20), true)).isEqualTo("60: 40 missing");
+        assertThat(shareOf(new Tally(100, 5, 1, 1, 8, 60), true)).isEqualTo("no bar: some are old");
+        assertThat(shareOf(new Tally(103, 5, 2, 1, 8, 60), true)).isEqualTo("103: 3 only here");
+        assertThat(shareOf(new Tally(100, 5, 1, 1, 8, 59), false))
+                .as("under traffic")
+                .isEqualTo("100: ");
+        assertThat(shareOf(new Tally(100, 5, 1, 1), true))
+                .as("an older release")
+                .isEqualTo("100: ");
+    }
+
+    /** Counts a folder of which n1 and n3 have 100 keys, 60 of them recent. */
+    private static KeyCount countWith(Tally ofN2, boolean behind) {
+        Map<String, Tally> whole = Map.of(FIRST, new Tally(100, 9, 1, 1, 7, 60));
+        return KeyCount.of(
+                Map.of("n1", whole, "n2", Map.of(FIRST, ofN2), "n3", whole),
+                true,
+                behind ? Set.of("n2") : Set.of());
+    }
+
+    private static String shareOf(Tally ofN2, boolean behind) {
+        Share share = countWith(ofN2, behind).shares().get("n2");
+        return (share.hasBar() ? share.current() : "no bar") + ": " + share.remark();
+    }
+
+    @Test
+    void otherValuesOfTheSameKeysMakeOnlyTheSizeUncertain() {
+        KeyCount count = countWith(new Tally(100, 5, 1, 1, 8, 20), true);
+        assertThat(count.about()).isEmpty();
+        assertThat(count.aboutSize()).isEqualTo("about ");
     }
 
     @Test
@@ -106,6 +149,7 @@ class KeyListingTest {
                                 "n4",
                                 page(0)),
                         true,
+                        Set.of(),
                         "");
 
         assertThat(listing.rows()).extracting(KeyListing.Row::name).containsExactly("z/only", "a");
@@ -141,7 +185,7 @@ class KeyListingTest {
         KeyFolderQuery query = new KeyFolderQuery("", "", "", 9);
 
         KeyListing listing =
-                KeyListing.of(query, Map.of("n1", page(1, "a", "b", "c", "d")), true, "");
+                KeyListing.of(query, Map.of("n1", page(1, "a", "b", "c", "d")), true, Set.of(), "");
 
         assertThat(listing.withValues(copies).rows())
                 .extracting(KeyListing.Row::name, KeyListing.Row::values)

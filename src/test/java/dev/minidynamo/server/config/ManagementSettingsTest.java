@@ -2,6 +2,7 @@ package dev.minidynamo.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
@@ -52,5 +53,31 @@ class ManagementSettingsTest {
                                 Boolean.class,
                                 true))
                 .isEqualTo(checked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "quorum, true, 'quorum,readinessState'",
+        "cluster, false, 'cluster,livenessState'",
+        "readinessState, true, readinessState"
+    })
+    void aProbeKeepsAComponentInEachProcess(String given, boolean dashboard, String used) {
+        String name = "management.endpoint.health.group.readiness.include";
+        MockEnvironment environment = new MockEnvironment().withProperty(name, given);
+        ManagementSettings.keepProbes(environment, dashboard);
+        assertThat(environment.getProperty(name)).isEqualTo(used);
+    }
+
+    @Test
+    void aMisspelledComponentIsNamed() {
+        MockEnvironment environment =
+                new MockEnvironment()
+                        .withProperty(
+                                "management.endpoint.health.group.own.include",
+                                "quorum, storag,ping");
+        assertThat(ManagementSettings.unknownComponents(environment))
+                .singleElement()
+                .asString()
+                .contains("component storag,");
     }
 }

@@ -119,8 +119,13 @@ public final class SimScript {
 
     /** Starts three members that a factory builds; a fourth node can join. Nothing is checked. */
     public static SimScript withSpare(SimNodeFactory factory) {
+        return withSpare(3, factory);
+    }
+
+    public static SimScript withSpare(int members, SimNodeFactory factory) {
         return start(
-                shape(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS), factory);
+                shape(members + 1, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS),
+                factory);
     }
 
     /** Starts members that a factory builds, and that never compare copies. Nothing is checked. */

@@ -32,7 +32,7 @@ class KeyFolderScanTest {
 
     private KeyFolderPage scan(KeyFolderQuery query) {
         List<KeyFolderPage> pages = new ArrayList<>();
-        new KeyFolderScan(fixture.ports().scheduler(), fixture.store().cells(), ring, query, NOW)
+        new KeyFolderScan(fixture.ports().scheduler(), fixture.store().cells(), ring, query, NOW, 0)
                 .run(pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
@@ -111,7 +111,12 @@ class KeyFolderScanTest {
                 Map.of(
                         owners,
                         new KeyFolderPage.Tally(
-                                1, 5, key.token(), StoreFixture.version(1).wallMillis()));
+                                1,
+                                5,
+                                key.token(),
+                                StoreFixture.version(1).wallMillis(),
+                                fixture.store().cells().index().find(key).hash(),
+                                1));
         assertThat(page.rows())
                 .containsExactly(new KeyFolderPage.Row("f/", "f/lasting", NOW + 1, counted));
         assertThat(page.total()).isEqualTo(counted);
@@ -127,7 +132,8 @@ class KeyFolderScanTest {
                         fixture.store().cells(),
                         ring,
                         new KeyFolderQuery("", "", "", 1),
-                        NOW)
+                        NOW,
+                        0)
                 .run(pages::add);
 
         assertThat(pages).isEmpty();

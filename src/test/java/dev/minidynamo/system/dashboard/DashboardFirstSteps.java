@@ -11,7 +11,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -91,8 +90,7 @@ abstract class DashboardFirstSteps {
     }
 
     @Test
-    @Tag("thorough")
-    void threeStepsLeadThroughTheFirstFailureAndThenToAnImport() {
+    void threeStepsLeadThroughTheFirstFailureAndThenToTheGuideOfKeys() {
         Page page = newcomer(1400, 900);
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);
         assertThat(violations(page)).isEmpty();
@@ -108,7 +106,7 @@ abstract class DashboardFirstSteps {
         seen(page.locator("#traffic")).hasAttribute("aria-checked", "false");
 
         page.locator("#step-import").click();
-        seen(page.locator("#importing")).isVisible();
+        seen(page.locator("#guide")).isVisible();
         page.locator("[data-nav=live]").click();
         seen(page.locator("#first-steps")).isHidden();
     }

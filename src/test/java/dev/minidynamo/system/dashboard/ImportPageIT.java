@@ -102,6 +102,12 @@ class ImportPageIT {
         page.navigate(cluster.dashboardUrl() + "/keys?prefix=shop/eu/");
         page.locator("#import").click();
         choose("keys.jsonl", export);
+        page.locator("#choose-all").click();
+        seen(folder("bank/")).containsText("replaces up to 1 value");
+        page.locator("#choose-none").click();
+        seen(page.locator("#start-import")).hasText("Import 0 keys");
+        page.getByText("Another file").click();
+        choose("keys.jsonl", export);
         seen(folder("shop/eu/")).containsText("shop/eu/ 2 0 all are new");
         seen(folder("shop/").first()).containsText("shop/ 2 2 left as it is");
         seen(folder("all other keys")).containsText("1 1 left as it is");

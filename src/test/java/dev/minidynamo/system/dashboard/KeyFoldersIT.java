@@ -19,7 +19,6 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -61,7 +60,6 @@ class KeyFoldersIT {
     }
 
     @Test
-    @Tag("thorough")
     void aTableIsImportedWhileN2IsDeadWhichThenCatchesUpAndItsFolderIsDeleted() {
         cluster.put("n1", "towns/0001", "old");
         cluster.put("n1", "township", "stays");
@@ -96,9 +94,7 @@ class KeyFoldersIT {
 
         page.locator("#start-import").click();
         seen(page.locator("#job .message"))
-                .containsText(
-                        "Stored 3,000 keys. Lines of the header: 1, at line 2. Lines left out"
-                                + " above");
+                .containsText("Stored 3,000 keys. Line 2 is the header. Lines left out" + " above");
         assertThat(violations(page)).isEmpty();
         List<KeyPage.Entry> stored = listed("towns/");
         assertThat(stored).hasSize(ROWS);
@@ -151,7 +147,6 @@ class KeyFoldersIT {
     }
 
     @Test
-    @Tag("thorough")
     void aWriteOnTheOtherSideOfASplitIsNotReplacedUnasked() {
         Stream.of("saved", "deleted", "gone")
                 .forEach(key -> cluster.put("n1", "split/" + key + "?w=3", "soup"));

@@ -15,7 +15,6 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -159,7 +158,7 @@ class KeysLiveIT extends DashboardFixture {
     }
 
     @Test
-    void theResultOfADeletionStaysUntilItIsDismissed() {
+    void aSuccessIsShownUntilItIsDismissedOrThePageIsLoadedAgain() {
         store("gone/", 3);
         open("prefix=gone/&deleteFolder");
         Page asking = page;
@@ -169,11 +168,17 @@ class KeysLiveIT extends DashboardFixture {
         Locator result =
                 page.locator(".job").filter(new Locator.FilterOptions().setHasText("gone/"));
         seen(result).containsText("Delete gone/ is done. Deleted 3 keys.");
-        page.reload();
         assertThat(violations(page)).isEmpty();
         result.getByText("Dismiss").click();
         seen(result).hasCount(0);
         seen(page.locator("#key-list")).isFocused();
+        page.reload();
+        seen(result).hasCount(0);
+
+        store("gone/", 3);
+        asking.navigate(cluster.dashboardUrl() + "/keys?prefix=gone/&deleteFolder");
+        asking.locator("#delete-folder-confirmed").click();
+        seen(result).containsText("is done");
         page.reload();
         seen(result).hasCount(0);
     }
@@ -205,33 +210,56 @@ class KeysLiveIT extends DashboardFixture {
     }
 
     @Test
-    @Tag("thorough")
     @Order(Order.DEFAULT + 3)
-    void theBarOfARestartedNodeFillsWithTheGeneratedTable() {
+    void theGuideIsFollowedTwiceAndAsksBeforeItReplacesKeys() {
         open("");
+        page.locator("#open-guide").click();
+        killAndWrite();
+        restartAndWatch("missing");
+
+        assertThat(cluster.put("n1", "customer/000007?w=3", "mine")).isEqualTo(204);
+        killAndWrite();
+        seen(page.locator("#guide-question")).containsText("has 100,000 keys already");
+        assertThat(cluster.get("n1", "customer/000007")).isEqualTo("mine");
+        page.locator("#guide-replace").click();
+        restartAndWatch("old");
+    }
+
+    private void killAndWrite() {
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
         press("Kill", "n2", "down");
-        Page importing = chromium.open(cluster.dashboardUrl() + "/keys?import");
-        importing.locator("#import-sample").click();
-        importing.locator("#start-import").click();
-        seen(importing.locator("#job")).isVisible();
-        importing.close();
+        seen(page.locator("#guide")).hasAttribute("data-next", "write");
+        page.locator("#guide-write").click();
+    }
+
+    private void restartAndWatch(String lack) {
+        LocatorAssertions.HasAttributeOptions inTheEnd =
+                new LocatorAssertions.HasAttributeOptions().setTimeout(LONG_MILLIS);
+        page.waitForFunction(
+                "id => document.getElementById(id)?.querySelector('[data-node=n1]"
+                        + " progress')?.position < 0.9",
+                "row-customer%2F",
+                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS).setPollingInterval(100));
+        seen(page.locator("#guide")).hasAttribute("data-next", "restart", inTheEnd);
         page.evaluate("window.neverReloaded = true");
         LocatorAssertions.ContainsTextOptions patiently =
                 new LocatorAssertions.ContainsTextOptions().setTimeout(LONG_MILLIS);
-        seen(page.locator("#jobs")).containsText("Stored 100,000 keys.", patiently);
+        seen(page.locator("#jobs")).containsText("Stored 100,000 keys.");
 
         page.getByLabel("Restart n2").click();
-        Locator bar = share("customer/", "n2").locator("progress");
-        bar.waitFor(new Locator.WaitForOptions().setTimeout(LONG_MILLIS));
+        seen(share("customer/", "n2")).containsText(lack, patiently);
         page.waitForFunction(
-                "bar => bar.position > 0 && bar.position < 1",
-                bar.elementHandle(),
-                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS));
-        seen(bar)
-                .hasAttribute(
-                        "value",
-                        "100000",
-                        new LocatorAssertions.HasAttributeOptions().setTimeout(LONG_MILLIS));
+"""
+() => {
+  const bar = document.querySelector('#all-rows [data-node=n2] progress')?.position;
+  const [, percent] = /catching up\\s+(\\d+) % caught up/.exec(document.querySelector('#node-n2').innerText) ?? [];
+  return bar > 0.2 && bar < 1 && Math.abs(100 * bar - percent) < 25;
+}\
+""",
+                null,
+                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS).setPollingInterval(100));
+        seen(page.locator("#guide")).hasAttribute("data-next", "", inTheEnd);
+        assertThat(cluster.json("n2", "/debug/ae").get("total_pulled").asLong()).isLessThan(30_000);
 
         for (String node : cluster.ids()) {
             seen(share("customer/", node)).hasText("100,000");

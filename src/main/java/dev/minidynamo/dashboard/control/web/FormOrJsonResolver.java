@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.control.web;
 
+import dev.minidynamo.api.JsonLineReader;
 import dev.minidynamo.dashboard.process.ControlException;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -70,7 +71,7 @@ public final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
                         .forEach(field -> fields.put(field.getKey(), field.getValue().asString()));
             } catch (JacksonException e) {
                 throw ControlException.badRequest(
-                        "The body is not a JSON object: " + e.getOriginalMessage() + ".");
+                        "The body is not a JSON object: " + JsonLineReader.reasonOf(e) + ".");
             }
         }
     }

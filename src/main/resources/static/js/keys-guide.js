@@ -1,0 +1,35 @@
+// The guide on the page Keys works without this file. It ticks off the steps, and begins again when a node is killed after the last one.
+import { value } from "./bind.js";
+import { on } from "./bus.js";
+import { keep, recall } from "./storage.js";
+
+const STEPS = ["kill", "write", "restart"];
+
+const guide = document.getElementById("guide");
+
+/** The number of steps that are done. The button loads the page again, so the browser keeps it. */
+let done = Number(recall("guide-steps"));
+
+if (guide) {
+  guide.addEventListener("submit", () => keep("guide-job", guide.elements.start.value));
+  for (const news of ["snapshot", "delta"]) on(news, () => follow(document));
+  on("fetched", follow);
+}
+
+/** @param {Document} page has the latest list */
+function follow(page) {
+  const nodes = [...document.querySelectorAll(".node")].map((column) => column.dataset.node);
+  const anyDown = nodes.some((id) => value(`${id}.condition`) === "down");
+  const allUp = nodes.every((id) => value(`${id}.word`) === "up") && value("health.level") === "ok";
+  if (anyDown && done % STEPS.length === 0) {
+    done = 1;
+    keep("guide-job", null);
+  } else if (done === 1 && page.getElementById(`job-${recall("guide-job")}`)?.dataset.good === "true") {
+    done = 2;
+  } else if (allUp) {
+    done = done < 2 ? 0 : STEPS.length;
+  }
+  keep("guide-steps", String(done));
+  guide.dataset.next = STEPS[done] ?? "";
+  guide.querySelectorAll("li").forEach((step, i) => step.toggleAttribute("data-done", i < done));
+}
