@@ -19,7 +19,7 @@ jobs:
       matrix:
         part: [quick, slow, system, compose]
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ inputs.thorough && 120 || 40 }}
+    timeout-minutes: ${{ inputs.thorough && 120 || 60 }}
     steps:
       - uses: actions/checkout@v6
         with:

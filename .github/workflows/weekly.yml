@@ -24,4 +24,4 @@ jobs:
       - run: ./mvnw -B -ntp test -Dtest=FreshSeedsTest -Ddynamo.minutes=60
       - name: Real processes under a new schedule of faults
         if: ${{ !cancelled() }}
-        run: ./mvnw -B -ntp -Pthorough verify -Dtest=RingTest -Dit.test=ChaosIT "-Ddynamo.chaos.seed=$GITHUB_RUN_NUMBER"
+        run: ./mvnw -B -ntp verify -DskipUTs -DskipChecks -Dit.test=ChaosIT "-Ddynamo.chaos.seed=$GITHUB_RUN_NUMBER"

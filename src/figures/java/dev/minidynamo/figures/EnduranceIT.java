@@ -11,7 +11,6 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import tools.jackson.databind.JsonNode;
 
@@ -56,7 +55,6 @@ class EnduranceIT {
     private long second;
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.DAYS)
     void anApplicationRunsForLong() throws Exception {
         try (RealCluster started =
                         RealCluster.of(3)

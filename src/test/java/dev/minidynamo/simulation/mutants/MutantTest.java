@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 
 /** A simulator is worth what it finds: each planted bug is caught within 500 seeds. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("thorough")
+@Tag("slow")
 class MutantTest {
 
     /** Within how many seeds a mutant must be caught. */

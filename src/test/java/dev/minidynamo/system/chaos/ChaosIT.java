@@ -32,7 +32,6 @@ import java.util.function.BooleanSupplier;
  * seed says.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "nodes are paused by SIGSTOP")
-@Tag("thorough")
 class ChaosIT {
 
     private static final long SEED = Long.getLong("dynamo.chaos.seed", 1);

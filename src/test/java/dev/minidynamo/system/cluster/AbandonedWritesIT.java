@@ -11,7 +11,6 @@ import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.WrongClock;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -45,7 +44,6 @@ class AbandonedWritesIT {
     private final Map<String, String> reported = new TreeMap<>();
 
     @Test
-    @Tag("thorough")
     void noAttemptOfImportDeleteOrPutWinsLater() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).start()) {
             // Each command has asked n1 for the time when n1 is paused, so its write waits there.

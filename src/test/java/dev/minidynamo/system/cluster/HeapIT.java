@@ -7,7 +7,6 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** P9 and P12: what a node does when its heap has no room for more. */
-@Tag("thorough")
 class HeapIT {
 
     private static final int CLIENTS = 16;

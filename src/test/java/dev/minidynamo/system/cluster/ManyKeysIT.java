@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.system.support.KeyFile;
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
 /** Import and export on real nodes that die and join. {@code -Dmany.keys} sets another size. */
-@Tag("thorough")
 class ManyKeysIT {
 
     private static final int KEYS = Integer.getInteger("many.keys", 30_000);

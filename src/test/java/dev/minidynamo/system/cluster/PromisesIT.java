@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The promises under failure, shown on real processes. */
-@Tag("thorough")
 class PromisesIT {
 
     /** P4: what neither hints nor anti-entropy bring, reads do. */

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -250,7 +249,6 @@ class KeysPageIT {
     }
 
     @Test
-    @Tag("thorough")
     void savingWithoutAnEditWritesNothing() {
         for (String key :
                 List.of(
@@ -326,7 +324,6 @@ class KeysPageIT {
     }
 
     @Test
-    @Tag("thorough")
     void aNewKeyTakesTextOrAFileAndOverwritesNothingUnasked() throws IOException {
         open("prefix=new/");
         page.locator("#new-key").click();

@@ -17,7 +17,6 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 
 /** The scenarios on three real nodes, each of which must pass and leave the cluster whole. */
-@Tag("thorough")
 class ScenariosIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

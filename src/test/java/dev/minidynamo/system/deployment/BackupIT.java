@@ -34,7 +34,6 @@ import java.util.function.BooleanSupplier;
 
 /** Backups, restores and exports from folders, as the manual says. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the manual's commands are a shell's")
-@Tag("thorough")
 class BackupIT {
 
     private static final int CLIENTS = 8;
@@ -189,6 +188,7 @@ class BackupIT {
 
     /** A node needs a heap of about 200 MiB for these keys. */
     @Test
+    @Tag("thorough")
     void aMillionKeysInThreeFoldersAreExportedWithHalfTheHeapOfANode(@TempDir Path folder)
             throws Exception {
         int keys = 1_000_000;

@@ -12,7 +12,6 @@ import dev.minidynamo.system.support.RealProcess;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -37,7 +36,6 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * A whole cluster with mutual TLS, set up by the very commands and settings of deploy/README.md.
  */
-@Tag("thorough")
 class TlsIT {
 
     private static final String PASSWORD = "of-the-test";

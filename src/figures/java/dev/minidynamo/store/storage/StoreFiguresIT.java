@@ -27,8 +27,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Measures the store's memory, recovery and log; prints each figure. */
-@Tag("soak")
-class StoreFiguresTest {
+@Tag("figures")
+class StoreFiguresIT {
 
     private static final int MILLION = 1_000_000;
     private static final long NOW = Version.timestampOf(1_700_000_000_000L);
@@ -202,7 +202,7 @@ class StoreFiguresTest {
                 report(
                         "scan of 1 million keys in steps: %.1f ms",
                         (System.nanoTime() - begin) / 1e6);
-                report("read: %.0f ns", fixture.ask(StoreFiguresTest::reads));
+                report("read: %.0f ns", fixture.ask(StoreFiguresIT::reads));
             }
         }
     }

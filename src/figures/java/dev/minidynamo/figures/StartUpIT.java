@@ -1,4 +1,4 @@
-package dev.minidynamo.system.deployment;
+package dev.minidynamo.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -24,7 +24,7 @@ import java.util.Map;
  * Measures how soon a node answers, from the jar and as in the container. It prints its figures;
  * what it asserts is processor time, which says the same on a machine that has other work.
  */
-@Tag("soak")
+@Tag("figures")
 class StartUpIT {
 
     private static final int STARTS = 5;
@@ -64,7 +64,7 @@ class StartUpIT {
         int port = RealFolder.freePorts(1).getFirst();
         folder.write("nodes.json", new ClusterPlan(1).nodesJson(Map.of("n1", port)));
         List<String> jvm = new ArrayList<>(ClusterPlan.JVM_FLAGS);
-        jvm.remove("-XX:TieredStopAtLevel=1");
+        jvm.removeAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-BytecodeVerificationRemote"));
         long began = System.nanoTime();
         RealProcess node =
                 RealProcess.start(
