@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.health.contributor.Status;
 
@@ -92,13 +93,7 @@ class DashboardClaimsTest {
     void healthAndHeadlineSayWhatRequestsGet(int seed) {
         SimRandom random = new SimRandom(seed);
         int members = 3 + random.nextInt(3);
-        mode = random.nextInt(4) == 0 ? QuorumMode.STRICT : QuorumMode.SLOPPY;
-        script = SimScript.withSpare(members, this::assembly);
-        stored =
-                new ArrayList<>(
-                        newKeys(SimCluster.ring(script.cluster.spec.config((2L << members) - 1))));
-        stored.addAll(newKeys(script.node(0).node().ring()));
-        stored.forEach(key -> script.put(0, key, 3, QuorumMode.SLOPPY));
+        start(members, random.nextInt(4) == 0 ? QuorumMode.STRICT : QuorumMode.SLOPPY);
         int first = random.nextInt(members);
         for (int i = 0, faults = 1 + random.nextInt(members - 1); i < faults; i++) {
             int kinds =
@@ -107,9 +102,33 @@ class DashboardClaimsTest {
             inject(Fault.values()[random.nextInt(kinds)], (first + i) % members, members);
         }
 
+        checkClaimsAndKill(random.nextInt(members), members);
+    }
+
+    /** The README's cluster, in which each node counts. */
+    @ParameterizedTest
+    @EnumSource
+    void oneOfThreeNodesHasAFaultAndAnotherDies(Fault fault) {
+        start(3, QuorumMode.SLOPPY);
+        inject(fault, 0, 3);
+        checkClaimsAndKill(2, 3);
+        checkClaims();
+    }
+
+    private void start(int members, QuorumMode defaultMode) {
+        mode = defaultMode;
+        script = SimScript.withSpare(members, this::assembly);
+        stored =
+                new ArrayList<>(
+                        newKeys(SimCluster.ring(script.cluster.spec.config((2L << members) - 1))));
+        stored.addAll(newKeys(script.node(0).node().ring()));
+        stored.forEach(key -> script.put(0, key, 3, QuorumMode.SLOPPY));
+    }
+
+    private void checkClaimsAndKill(int victim, int members) {
         ClusterSnapshot before = checkClaims();
+        inject(Fault.DEAD, victim, members);
         if (before.spare() > 0) {
-            inject(Fault.DEAD, random.nextInt(members), members);
             assertThat(running())
                     .as(describe(before))
                     .anyMatch(node ->
