@@ -25,8 +25,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,10 +117,9 @@ public final class ImportCommand extends AbstractClientCommand {
 
     private void importFrom(RereadableInput input, ImportOptions options, ProgressLine progress)
             throws IOException {
-        PipeBeginning beginning = new PipeBeginning(input.first());
-        ImportFile opened = new ImportFile(beginning, options);
-        if (opened.isExport() || !input.isPipe()) {
-            beginning.forget();
+        ImportFile opened = new ImportFile(input.first(), options);
+        if (opened.isExport()) {
+            input.stopCopying();
         }
         try {
             requireKeys(opened, options);
@@ -136,22 +133,16 @@ public final class ImportCommand extends AbstractClientCommand {
             }
             // A pipe with one record after the other may never end.
             if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
-                input.readOnlyOnce();
+                input.stopCopying();
             } else {
                 check(opened, new ChosenPrefixes(only), progress);
                 opened = new ImportFile(input.second(), options);
             }
-            beginning.forget();
             store(opened, nodes, progress);
         } catch (ImportQuestion question) {
-            input.readOnlyOnce();
             ImportQuestion tried = question;
             if (!ImportQuestion.answersOf(question).isEmpty()) {
-                ImportTrials.Source source =
-                        input.isPipe()
-                                ? beginning.collect()
-                                : () -> Files.newInputStream(Path.of(file));
-                tried = ImportAdvice.tried(question, options, trials(source, progress));
+                tried = ImportAdvice.tried(question, options, trials(input.forTrials(), progress));
             }
             throw options.choosesKeys() || opened.isExport() ? tried : noExport(opened, tried);
         }

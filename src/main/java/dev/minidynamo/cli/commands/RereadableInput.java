@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.files.ImportTrials;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -15,23 +17,36 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 
 /**
- * The file of an import, which may be read a second time. What comes from a pipe is copied for
- * this: its beginning to memory, and the rest to a temporary file, which has no name, so nothing is
- * left if the process is killed.
+ * The file of an import, which is read again after its check, or to try advice. What comes from a
+ * pipe is copied for this: its beginning to memory, and the rest to a temporary file, which has no
+ * name, so nothing is left if the process is killed.
  */
 final class RereadableInput implements AutoCloseable {
 
-    /** More than is read before it is known whether a second reading is needed. */
-    private static final int MAX_BYTES_IN_MEMORY = 1 << 20;
+    /** Advice is tried on this much of a pipe. */
+    private static final int MAX_BYTES_IN_MEMORY = 8 << 20;
+
+    /** A pipe may never end, and the user waits for the reason of a refusal. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private enum Copying {
+        NOTHING,
+        BEGINNING,
+        ALL
+    }
 
     private final String file;
     private final InputStream original;
     private InputStream again = InputStream.nullInputStream();
 
-    /** Null unless a pipe is being copied. */
-    private @Nullable ByteArrayOutputStream beginning;
+    private Copying copying = Copying.NOTHING;
+    private ByteArrayOutputStream beginning = new ByteArrayOutputStream();
+
+    /** Whether the pipe has ended within its {@link #beginning}. */
+    private volatile boolean allInMemory;
 
     /** Null while the memory is enough. */
     private @Nullable FileChannel rest;
@@ -43,7 +58,9 @@ final class RereadableInput implements AutoCloseable {
     RereadableInput(String file, boolean twice) throws IOException {
         this.file = file;
         this.original = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
-        this.beginning = twice && isPipe() ? new ByteArrayOutputStream() : null;
+        if (isPipe()) {
+            copying = twice ? Copying.ALL : Copying.BEGINNING;
+        }
     }
 
     boolean isPipe() {
@@ -61,16 +78,19 @@ final class RereadableInput implements AutoCloseable {
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 int count = original.read(into, from, length);
-                if (beginning != null && count > 0) {
-                    if (beginning.size() < MAX_BYTES_IN_MEMORY) {
-                        beginning.write(into, from, count);
-                    } else {
-                        keepInFile(ByteBuffer.wrap(into, from, count));
-                    }
+                allInMemory = count < 0 && room() > 0;
+                int taken = Math.clamp(count, 0, room());
+                beginning.write(into, from, taken);
+                if (copying == Copying.ALL && count > taken) {
+                    keepInFile(ByteBuffer.wrap(into, from + taken, count - taken));
                 }
                 return count;
             }
         };
+    }
+
+    private int room() {
+        return copying == Copying.NOTHING ? 0 : MAX_BYTES_IN_MEMORY - beginning.size();
     }
 
     private void keepInFile(ByteBuffer bytes) {
@@ -101,31 +121,75 @@ final class RereadableInput implements AutoCloseable {
                         + ". Import it from a file.");
     }
 
-    /** Stops copying. */
-    void readOnlyOnce() throws IOException {
-        beginning = null;
-        if (rest != null) {
-            rest.close();
-        }
+    /** Stops copying, and frees the memory. */
+    void stopCopying() {
+        copying = Copying.NOTHING;
+        beginning = new ByteArrayOutputStream();
     }
 
     /** Returns the input from its beginning, after {@link #first} has been read to its end. */
     InputStream second() throws IOException {
         again =
-                beginning == null
+                copying == Copying.NOTHING
                         ? Files.newInputStream(Path.of(file))
                         : new SequenceInputStream(
                                 new ByteArrayInputStream(beginning.toByteArray()),
                                 rest == null
                                         ? InputStream.nullInputStream()
                                         : Channels.newInputStream(rest.position(0)));
+        stopCopying();
         return again;
+    }
+
+    /**
+     * Returns the file, or as much of a pipe as arrives within the limits. The pipe is of no use
+     * afterwards.
+     */
+    ImportTrials.Source forTrials() {
+        if (!isPipe()) {
+            return () -> Files.newInputStream(Path.of(file));
+        }
+        try {
+            Thread.ofPlatform().daemon().start(this::fillMemory).join(PATIENCE);
+        } catch (InterruptedException e) {
+            throw ClientException.interrupted();
+        }
+        boolean whole = allInMemory;
+        byte[] bytes = beginning.toByteArray();
+        return () ->
+                new SequenceInputStream(
+                        new ByteArrayInputStream(bytes),
+                        whole ? InputStream.nullInputStream() : unknownRest());
+    }
+
+    private void fillMemory() {
+        try {
+            var _ = first().skip(allInMemory ? 0 : room());
+        } catch (IOException e) {
+            // The advice says that the rest was not tried.
+        }
+    }
+
+    private static InputStream unknownRest() {
+        return new InputStream() {
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return read();
+            }
+
+            @Override
+            public int read() throws IOException {
+                throw new ImportTrials.RestUnknownException();
+            }
+        };
     }
 
     @Override
     public void close() throws IOException {
         original.close();
         again.close();
-        readOnlyOnce();
+        if (rest != null) {
+            rest.close();
+        }
     }
 }

@@ -36,6 +36,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -155,17 +157,24 @@ class KeyCommandsTest extends CommandLineFixture {
     @ValueSource(ints = {1, 500_000})
     void aTableFromAPipeIsCheckedAndThenStoredWhateverItsSize(int bytes) {
         String cell = "x".repeat(bytes);
-        String table = "id,text\na,b\n1,%s\n2,%s\n3,%s\n".formatted(cell, cell, cell);
+        String table =
+                "id,text\na,b\n"
+                        + IntStream.rangeClosed(1, 18)
+                                .mapToObj(id -> id + "," + cell + "\n")
+                                .collect(Collectors.joining());
         System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
         assertThat(atNode("import", "--key=id")).as("%s", err).isZero();
-        assertThat(printedBy("get", "3")).isEqualTo("{\"id\":\"3\",\"text\":\"" + cell + "\"}");
+        // The larger table fills the memory within row 17.
+        for (String id : List.of("1", "17", "18")) {
+            assertThat(printedBy("get", id)).isEqualTo("{\"id\":\"%s\",\"text\":\"%s\"}", id, cell);
+        }
     }
 
     @Test
     void onlyALongPipeThatIsCheckedFirstNeedsATemporaryFolder() {
         String cell = "x".repeat(500_000);
-        String records = "{\"id\":0}\n" + ("{\"id\":1,\"text\":\"" + cell + "\"}\n").repeat(3);
-        String table = "id,text\na,b\n" + ("1," + cell + "\n").repeat(3);
+        String records = "{\"id\":0}\n" + ("{\"id\":1,\"text\":\"" + cell + "\"}\n").repeat(18);
+        String table = "id,text\na,b\n" + ("1," + cell + "\n").repeat(18);
         String usual = System.setProperty("java.io.tmpdir", folder + "/absent");
         try {
             System.setIn(new ByteArrayInputStream(records.getBytes(StandardCharsets.UTF_8)));
