@@ -305,18 +305,58 @@ class UpgradeIT {
         }
     }
 
-    /** The folders of a release give the lines that its cluster gives; n1 has hints for n3. */
+    /**
+     * The archives have the folders that {@link #theFoldersOfEachReleaseAreExported} leaves in
+     * {@code target/released}.
+     */
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "SECOND", "FIFTH", "SIXTH", "SEVENTH", "NINTH"})
+    void theSavedFoldersOfEachFormatOpenWhole(ReleasedJar release) {
+        try (RealCluster cluster = planFor(release).data(release::restoreFolder).start()) {
+            cluster.await(
+                    "n3 has what it has missed",
+                    () ->
+                            "v".equals(cluster.ownCopy("n3", "missed"))
+                                    && cluster.ownCopy("n3", "deleted") == null);
+            for (String node : cluster.ids()) {
+                assertThat(cluster.ownCopy(node, "missed")).isEqualTo("v");
+                assertThat(cluster.get(node, "deleted")).isNull();
+                assertThat(cart(cluster, node))
+                        .contains(
+                                release == ReleasedJar.FIRST
+                                        ? List.of("bread")
+                                        : List.of("milk", "bread"));
+                // A node that has dropped its log could get the same keys from the others.
+                assertThat(
+                                cluster.json(node, "/debug/persist")
+                                        .at("/start/recovery/records")
+                                        .asInt())
+                        .isPositive();
+            }
+        }
+    }
+
+    private static ClusterPlan planFor(ReleasedJar release) {
+        return release == ReleasedJar.FIRST
+                ? RealCluster.of(3).withoutSiblings()
+                : RealCluster.of(3);
+    }
+
+    /**
+     * The folders of a release give the lines that its cluster gives; n1 has hints for n3, and n2
+     * has a snapshot.
+     */
     @ParameterizedTest
     @EnumSource(ReleasedJar.class)
     @Tag("thorough")
     void theFoldersOfEachReleaseAreExported(ReleasedJar release) throws Exception {
-        ClusterPlan plan = RealCluster.of(3).jar(release.get());
-        try (RealCluster cluster =
-                (release == ReleasedJar.FIRST ? plan.withoutSiblings() : plan).start()) {
+        try (RealCluster cluster = planFor(release).jar(release.get()).start()) {
             write(cluster, "n1", "cart/ann?w=3", "milk");
             write(cluster, "n2", "cart/ann?w=3", "bread");
             write(cluster, "n1", "deleted?w=3", "v");
             write(cluster, "n1", "typed?w=3&ttl=3600", "v", "Content-Type", "text/x-test");
+            assertThat(cluster.send("POST", cluster.url("n2") + "/admin/snapshot", "").statusCode())
+                    .isEqualTo(200);
             cluster.kill("n3");
             cluster.awaitDown("n1", "n3");
             write(cluster, "n1", "missed", "v");
@@ -331,6 +371,7 @@ class UpgradeIT {
             String folders = command(cluster, RealProcess.jar(), "export", "--data-dir=" + data);
             assertThat(withoutExpiry(folders)).isEqualTo(withoutExpiry(live)).hasLineCount(3);
             assertThat(folders).containsOnlyOnce("expiresAtMillis");
+            release.saveFolders(data);
 
             // Only the hints are left of what n3 has missed.
             ManualCommands.type(data, "cp -r n1/hints n3");

@@ -1,5 +1,7 @@
 package dev.minidynamo.system.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.minidynamo.ExternalProgram;
 
 import java.io.IOException;
@@ -8,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /** The jar of a released version, built once from the history of this repository. */
 public enum ReleasedJar {
@@ -36,6 +40,7 @@ public enum ReleasedJar {
     public static final ReleasedJar LAST = TENTH;
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
+    private static final Path SAVED = Path.of("src/test/resources/golden/folders");
 
     /** In Maven's local repository, so that the jars survive {@code clean} and serve all clones. */
     private static final Path CACHE =
@@ -80,6 +85,38 @@ public enum ReleasedJar {
         Path copy = Files.createTempFile(Files.createDirectories(CACHE), commit, ".part");
         Files.copy(made, copy, StandardCopyOption.REPLACE_EXISTING);
         return Files.move(copy, jar, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Writes an archive of the nodes' folders, which can be copied to {@link #SAVED}. It first
+     * deletes their reserves, which are large and have no data.
+     */
+    public void saveFolders(Path data) throws IOException {
+        try (Stream<Path> nodes = Files.list(data)) {
+            for (Path node : nodes.toList()) {
+                Files.deleteIfExists(node.resolve("kv/reserve"));
+            }
+        }
+        Path archive = Files.createDirectories(FOLDER).resolve(commit + ".zip");
+        jar("--create", "--no-manifest", "--file=" + archive, "-C", data.toString(), ".");
+    }
+
+    /** Unpacks the folder that a node of this release has written. */
+    public void restoreFolder(String node, Path folder) {
+        jar(
+                "--extract",
+                "--file=" + SAVED.resolve(commit + ".zip"),
+                "-C",
+                folder.getParent().toString(),
+                node);
+    }
+
+    private static void jar(String... arguments) {
+        assertThat(
+                        ToolProvider.findFirst("jar")
+                                .orElseThrow()
+                                .run(System.out, System.err, arguments))
+                .isZero();
     }
 
     private static void must(String... command) throws IOException, InterruptedException {
