@@ -13,7 +13,6 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -262,7 +261,6 @@ class ExportIT extends CommandLineFixture {
     }
 
     @Test
-    @Tag("thorough")
     void theLargestValuesPassThroughTheHeapOfTheImage() throws Exception {
         try (RealCluster cluster =
                 RealCluster.of(1)

@@ -44,7 +44,6 @@ class JvmClassCacheIT {
     }
 
     @Test
-    @Tag("thorough")
     void anOptionInTheEnvironmentThatExcludesTheCacheDoesNotFailAStart() {
         CachedProgram.options(); // the cache exists, as at a second start
         try (RealCluster cluster =

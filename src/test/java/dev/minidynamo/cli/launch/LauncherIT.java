@@ -7,7 +7,6 @@ import dev.minidynamo.system.support.RealFolder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -66,7 +65,6 @@ class LauncherIT {
 
     /** There a jar's URL cannot tell its name from what is in it. */
     @Test
-    @Tag("thorough")
     void theFolderOfTheJarMayEndInAnExclamationMark() throws Exception {
         Path jar = Files.createDirectory(folder.resolve("wow!")).resolve("mini-dynamo.jar");
         Files.copy(Path.of(System.getProperty("dynamo.jar")), jar);

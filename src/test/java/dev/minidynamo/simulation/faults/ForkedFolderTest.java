@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayList;
@@ -53,6 +54,12 @@ class ForkedFolderTest {
             }
         }
         return all;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void twoOtherNodesLoseNothing(Others others) {
+        theOtherNodesLoseNothing(3, others, false);
     }
 
     @ParameterizedTest(name = "{0} nodes, the others {1}, whole folders: {2}")

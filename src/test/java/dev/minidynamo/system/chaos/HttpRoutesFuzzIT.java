@@ -9,7 +9,6 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -112,7 +111,6 @@ class HttpRoutesFuzzIT {
     }
 
     @Test
-    @Tag("thorough")
     void ofADashboard() throws Exception {
         List<Route> routes =
                 routes(

@@ -11,7 +11,6 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -90,7 +89,6 @@ class ContractIT {
     }
 
     @Test
-    @Tag("thorough")
     void theRequestsThatThePageFillsInSucceed() {
         try (Chromium chromium = new Chromium()) {
             Page page = chromium.open(cluster.url("n1") + "/");

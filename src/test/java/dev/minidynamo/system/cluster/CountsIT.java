@@ -31,7 +31,6 @@ import java.util.stream.Stream;
  * What an operation costs in things that do not depend on the speed of the machine: syncs of the
  * log, requests between nodes, and their bytes; and how often a node wakes that has nothing to do.
  */
-@Tag("thorough")
 class CountsIT {
 
     private static final int WRITERS = 64;
@@ -49,7 +48,14 @@ class CountsIT {
         MEDIANS.print();
     }
 
-    @RepeatedTest(3)
+    /** With these, the printed medians are of three runs. */
+    @RepeatedTest(2)
+    @Tag("thorough")
+    void aWriteCostsAsLittleInFurtherRuns() throws Exception {
+        aWriteCostsFewSyncsRequestsAndBytes();
+    }
+
+    @Test
     void aWriteCostsFewSyncsRequestsAndBytes() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
             Counts before = counts(cluster);

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +95,6 @@ class ExamplesIT {
     }
 
     @Test
-    @Tag("thorough")
     void theClientInJavaRuns() throws Exception {
         shows(RealProcess.java(), "-XX:TieredStopAtLevel=1", "examples/Example.java");
     }

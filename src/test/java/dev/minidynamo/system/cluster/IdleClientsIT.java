@@ -8,7 +8,6 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 
 /** More clients that keep idle connections than a process may have files open. */
-@Tag("thorough")
 class IdleClientsIT {
 
     private static final int FILES = 300;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.UncheckedIOException;
@@ -18,7 +17,6 @@ class ShutdownDrainIT {
     private static final Duration DRAIN = Duration.ofSeconds(9);
 
     @Test
-    @Tag("thorough")
     void aNodeServesRequestsForItsWholeDrainAndItsSupervisorWaits() {
         try (RealCluster cluster =
                 RealCluster.of(1)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -38,7 +37,6 @@ class WrongNodesFileIT {
     }
 
     @Test
-    @Tag("thorough")
     void theFileIsRefusedInTheLogAndInHealth() throws IOException {
         ClusterPlan plan = RealCluster.of(3);
         try (RealCluster cluster = plan.start()) {

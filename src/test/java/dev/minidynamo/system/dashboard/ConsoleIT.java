@@ -17,14 +17,12 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 
 /** A dashboard of its own over nodes that it does not own: read-only, and gone for a while. */
-@Tag("thorough")
 class ConsoleIT {
 
     private static final long A_WHILE_MILLIS = 2_000;

@@ -13,7 +13,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.regex.MatchResult;
@@ -153,7 +152,6 @@ abstract class DashboardAccess {
     }
 
     @Test
-    @Tag("thorough")
     void axeFindsNoViolationInEitherThemeNorInTheDialogs() {
         DashboardPage page = live();
         page.succeed("put", "seen-by-axe", "value");

@@ -13,7 +13,6 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 
 /** The dashboard below a path: that of a proxy, or one of its own. */
-@Tag("thorough")
 class DashboardBelowAPathIT extends DashboardFixture {
 
     private static PathProxy proxy;

@@ -8,7 +8,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 
 /** What the page says of a cluster with faults, and that it stays where it is while it says so. */
-@Tag("thorough")
 class DashboardFaultDisplayIT extends DashboardFixture {
 
     private static final List<String> BUTTONS = List.of("Kill n1", "Remove n2", "Kill n3");

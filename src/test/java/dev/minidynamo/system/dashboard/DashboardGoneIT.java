@@ -13,7 +13,6 @@ import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An open page whose program ends, and one that comes back with another ring. No node is there. */
-@Tag("thorough")
 class DashboardGoneIT {
 
     private final RealFolder folder = RealFolder.create();

@@ -14,7 +14,6 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A cluster with more nodes than replicas, where other nodes stand in. */
-@Tag("thorough")
 class DashboardOfFiveIT {
 
     /** Nodes are started three times in a scenario, and a busy machine takes long for each. */

@@ -7,7 +7,6 @@ import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
@@ -29,10 +28,11 @@ import java.util.stream.Stream;
  * Runs random faults and writes on four real nodes. After each, compares the page with what the
  * nodes say through routes that the table does not use. {@code -Dseed=} chooses other faults.
  */
-@Tag("thorough")
 class DashboardRandomFaultsIT {
 
-    private static final long SEED = Long.getLong("seed", 1);
+    /** The default has every kind of fault among its first ones, which keeps the runs short. */
+    private static final long SEED = Long.getLong("seed", Long.getLong("thorough.faults.seed", 9));
+
     private static final int FAULTS = 8;
     private static final List<String> KEYS = List.of("lunch", "tea", "fruit", "cart/ann");
 

@@ -9,11 +9,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ring grows and shrinks under the eyes of somebody who has the page open. */
-@Tag("thorough")
 class DashboardRingIT extends DashboardFixture {
 
     private static final int KEYS = 100;

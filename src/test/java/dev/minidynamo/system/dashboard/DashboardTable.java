@@ -15,7 +15,6 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 
 import dev.minidynamo.store.model.Version;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,7 +106,6 @@ abstract class DashboardTable {
     }
 
     @Test
-    @Tag("thorough")
     void withADeadNodeTheNewestKeysAndTheHintsAndDisksStayInView() {
         DashboardPage page = open("", true);
         seen(page.find("#stream")).hasAttribute("data-state", "live");
@@ -137,7 +135,6 @@ abstract class DashboardTable {
     }
 
     @Test
-    @Tag("thorough")
     void afterAGetAPutNeitherEmptiesTheKeyNorChangesItsTypeOrExpiry() {
         String url = cluster.url("n1") + "/kv/typed";
         cluster.send("PUT", url + "?ttl=3600", "{\"a\":1}", "Content-Type", "application/json");

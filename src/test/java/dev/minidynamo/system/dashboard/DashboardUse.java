@@ -15,7 +15,6 @@ import com.microsoft.playwright.Route;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -183,7 +182,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void aRequestIsReplayedOnTheRing() {
         DashboardPage page = live();
         Locator play = page.find("[data-trace-do=play]");
@@ -275,7 +273,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void aNodeThatDiesByItselfIsShownAsSuchAndStartedAgain() {
         DashboardPage page = live();
 
@@ -308,7 +305,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void eventsAreFilteredAndHalted() {
         DashboardPage page = live();
         Locator storage = page.visible("#events li[data-category=storage]");
@@ -361,7 +357,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void aTabThatNobodySeesTakesNoConnectionFromTheOthers() {
         DashboardPage first = live();
         DashboardPage.hide(first.page(), true);
@@ -378,7 +373,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void aKeyThatIsNoTextIsLookedUpAndReadByItsBytes() {
         String url = cluster.url("n1") + "/kv?key=odd-%FF%00";
         assertThat(cluster.send("PUT", url, "bytes").statusCode()).isEqualTo(204);
@@ -391,7 +385,6 @@ abstract class DashboardUse {
     }
 
     @Test
-    @Tag("thorough")
     void theLongestValueIsTakenInHexAndReadingItSaysWhyItIsNotShown() {
         String form = "operation=put&key=long&format=hex&value=" + "00+".repeat(MAX_VALUE_BYTES);
         String url = cluster.dashboardUrl();

@@ -16,7 +16,6 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -29,11 +28,11 @@ import java.util.regex.Pattern;
  * The steps of {@code docs/demo.md} on the live cluster, on a projector with 1024×768 pixels. It
  * leaves a picture of each step in {@code target/demo}.
  */
-@Tag("thorough")
 class DemoIT {
 
-    /** The requests that the traffic makes while a speaker explains a split: 75 seconds. */
-    private static final int REQUESTS_WHILE_SPEAKING = 300;
+    /** The requests that the traffic makes, four a second, while a speaker explains a split. */
+    private static final int REQUESTS_WHILE_SPEAKING =
+            Integer.getInteger("thorough.demo.requests", 20);
 
     private static final List<String> OWNERS_OF_LUNCH = List.of("n1", "n2", "n4");
     private static final List<String> OWNERS_OF_CART = List.of("n2", "n3", "n4");

@@ -12,7 +12,6 @@ import com.microsoft.playwright.options.ReducedMotion;
 
 import dev.minidynamo.system.support.ReplayReader;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,7 +90,6 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
-    @Tag("thorough")
     void aNodeThatIsKilledFromOutsideCrashes() {
         cluster.put("n1", "fruit", "plum");
         cluster.processOf("n3").orElseThrow().destroyForcibly();
@@ -113,7 +111,6 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
-    @Tag("thorough")
     void aWriteBehindASlowLinkArrivesLate() {
         // Otherwise, anti-entropy could bring the value from n2 first.
         control("links?a=n2&b=n3&kind=slow&delayMillis=700&seconds=60");
@@ -132,7 +129,6 @@ class ReplayIT extends DashboardFixture {
         "read-repair, This is called read repair.",
         "cold-keys, This is called anti-entropy."
     })
-    @Tag("thorough")
     void aFinishedScenarioLeadsToItsReplay(String scenario, String sentence) {
         control("scenarios/" + scenario);
         Pattern link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)");
@@ -149,7 +145,6 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
-    @Tag("thorough")
     void aPersonFindsTheHintWithTheKeyboardAlone() throws Exception {
         killDuringAWrite("brunch");
         DashboardPage dashboard =

@@ -10,7 +10,6 @@ import dev.minidynamo.system.support.ReplayReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +24,6 @@ import java.util.stream.IntStream;
  * Replays of five nodes as they run on several machines: their clocks differ, and the dashboard has
  * not started them, so it learns of their end only from their silence.
  */
-@Tag("thorough")
 class ReplayOfMachinesIT {
 
     private static RealCluster cluster;

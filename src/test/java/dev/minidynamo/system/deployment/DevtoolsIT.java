@@ -8,7 +8,6 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.File;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 
 /** The main class as an IDE runs it, after a user has added Spring Boot's devtools. */
-@Tag("thorough")
 class DevtoolsIT {
 
     @Test

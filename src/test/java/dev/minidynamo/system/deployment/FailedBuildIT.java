@@ -8,7 +8,6 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A build that fails while a cluster runs from its classes, as with {@code spring-boot:run}. */
-@Tag("thorough")
 class FailedBuildIT {
     @TempDir private Path folder;
     private final List<Integer> ports = RealFolder.freePorts(2);

@@ -8,7 +8,6 @@ import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.TestRequests;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The buttons of the dashboard work while nobody reads what the program prints. */
-@Tag("thorough")
 class FrozenTerminalIT {
 
     /** Fills the pipe that the program prints into, and keeps it full. */

@@ -10,7 +10,6 @@ import dev.minidynamo.system.support.TestRequests;
 
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
@@ -28,7 +27,6 @@ import java.util.concurrent.Callable;
  * The life of a cluster on Kubernetes, whose part this test plays. Processes get what {@code
  * deploy/kubernetes} says, but all on one machine, so that a node has a port instead of an address.
  */
-@Tag("thorough")
 class KubernetesIT {
 
     private static final int KEYS = 60;

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.UncheckedIOException;
 
 /** The ports in nodes.json change after a node has been added on the dashboard. */
-@Tag("thorough")
 class OtherPortsIT {
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A jar that is overwritten, or a cache folder that is emptied, while a cluster runs from it. */
-@Tag("thorough")
 class ReplacedJarIT {
 
     @Test

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.List;
 
 /** A cluster on a machine where environment variables are set for other programs. */
-@Tag("thorough")
 class VariablesIT {
 
     @Test
@@ -64,6 +63,7 @@ class VariablesIT {
     }
 
     @Test
+    @Tag("thorough")
     void aClusterThatAnEmptyVariableNamedDefaultIsUpgradedNodeByNode()
             throws IOException, InterruptedException {
         try (RealCluster cluster =

@@ -13,7 +13,6 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,7 +139,6 @@ class CourseIT {
     }
 
     @Test
-    @Tag("thorough")
     void theLinkOpensTheMomentOfTheFailure() throws IOException {
         int port = RealFolder.freePorts(1).getFirst();
         String lessons = "http://localhost:" + port + "/simulate";

@@ -134,7 +134,6 @@ class LessonsFolderIT {
                 .allMatch(line -> line.matches(".*: Run [123] of 200 fails\\. [A-Z#n].+\\."));
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({CHROMIUM, FIREFOX})
     void anErrorInARuleNamesItsLineAndAnEndlessRuleEnds(String command, @TempDir Path profile)
@@ -218,7 +217,6 @@ class LessonsFolderIT {
         }
     }
 
-    @Tag("thorough")
     @Test
     void aRuleIsCorrectedByKeyboardAndARuleInALinkWaitsForRun() {
         try (Chromium chromium = new Chromium()) {

@@ -27,7 +27,6 @@ import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +41,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The time machine as a teacher uses it, on the screen of a projector. */
-@Tag("thorough")
 class LessonsIT {
 
     private static final RealFolder FOLDER = RealFolder.create();

@@ -15,7 +15,6 @@ import dev.minidynamo.system.support.Chromium;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** The folder of lessons where a browser or a server cannot do what they need. */
-@Tag("thorough")
 class LessonsTroubleIT {
 
     private static final Path FOLDER = Path.of("target/lessons").toAbsolutePath();
