@@ -90,7 +90,8 @@ public final class ImportCommand extends AbstractClientCommand {
             throw new CommandException("--only is empty; to import all keys, leave it out.");
         }
         ImportOptions options = flags.toOptions();
-        try (RereadableInput input = new RereadableInput(file, options.choosesKeys() && !dryRun);
+        try (RereadableInput input =
+                        new RereadableInput(file, System.in, options.choosesKeys() && !dryRun);
                 ProgressLine progress = progressLine()) {
             importFrom(input, options, progress);
             return OK;

@@ -55,9 +55,9 @@ final class RereadableInput implements AutoCloseable {
      * @param file a dash for the standard input
      * @param twice whether {@link #second} may be called
      */
-    RereadableInput(String file, boolean twice) throws IOException {
+    RereadableInput(String file, InputStream standardInput, boolean twice) throws IOException {
         this.file = file;
-        this.original = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
+        this.original = file.equals("-") ? standardInput : Files.newInputStream(Path.of(file));
         if (isPipe()) {
             copying = twice ? Copying.ALL : Copying.BEGINNING;
         }

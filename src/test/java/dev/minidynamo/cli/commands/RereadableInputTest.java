@@ -14,13 +14,14 @@ import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 
-class PipeBeginningTest {
+class RereadableInputTest {
 
     @Test
     void aLargePipeIsKeptUpToTheLimit() throws IOException {
-        PipeBeginning pipe = new PipeBeginning(new ByteArrayInputStream(new byte[9 << 20]));
-        pipe.skipNBytes(9 << 20);
-        InputStream kept = pipe.collect().open();
+        RereadableInput pipe =
+                new RereadableInput("-", new ByteArrayInputStream(new byte[9 << 20]), false);
+        pipe.first().skipNBytes(9 << 20);
+        InputStream kept = pipe.forTrials().open();
         kept.skipNBytes(8 << 20);
         assertThatThrownBy(kept::read).isInstanceOf(RestUnknownException.class);
     }
@@ -29,9 +30,9 @@ class PipeBeginningTest {
     @Tag("slow")
     void aPipeThatStaysOpenIsNotAwaited() throws IOException {
         try (PipedOutputStream producer = new PipedOutputStream()) {
-            PipeBeginning pipe = new PipeBeginning(new PipedInputStream(producer));
+            RereadableInput pipe = new RereadableInput("-", new PipedInputStream(producer), false);
             producer.write(7);
-            InputStream kept = pipe.collect().open();
+            InputStream kept = pipe.forTrials().open();
             assertThat(kept.read()).isEqualTo(7);
             assertThatThrownBy(kept::read).isInstanceOf(RestUnknownException.class);
         }
