@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,7 +62,6 @@ class JvmClassCacheIT {
     }
 
     @Test
-    @Tag("thorough") // creates the cache twice
     void aDamagedCacheIsLeftOutAndCreatedAgain(@TempDir Path folder) throws Exception {
         JvmClassCache cache;
         try (ProgramUnpacker files = ProgramUnpacker.read(RealProcess.jar().toString())) {
