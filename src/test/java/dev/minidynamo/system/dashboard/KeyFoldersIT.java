@@ -149,7 +149,9 @@ class KeyFoldersIT {
     @Test
     void aWriteOnTheOtherSideOfASplitIsNotReplacedUnasked() {
         Stream.of("saved", "deleted", "gone")
-                .forEach(key -> cluster.put("n1", "split/" + key + "?w=3", "soup"));
+                .forEach(key ->
+                        assertThat(cluster.put("n1", "split/" + key + "?w=3", "soup"))
+                                .isEqualTo(204));
         control("split");
         try {
             cluster.awaitDown("n2", "n1");

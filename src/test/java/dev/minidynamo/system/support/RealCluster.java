@@ -218,9 +218,14 @@ public final class RealCluster implements AutoCloseable {
         await(id + " is ready", () -> ready(id));
     }
 
-    /** Waits until a node has heard of all others; it is ready before that. */
+    /** Waits until a node sees all others as up, and they see it as up. It is ready before that. */
     public void awaitAcquainted(String id) {
         await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());
+        for (String other : ids()) {
+            await(
+                    other + " sees that " + id + " is up",
+                    () -> "UP".equals(http.liveness(url(other)).get(id)));
+        }
     }
 
     /** Waits until one node knows that another is down. */
