@@ -60,8 +60,9 @@ class HeapIT {
                             cluster.send("GET", health, null)
                                     .body()
                                     .startsWith("ok, but the memory"));
-            assertThat(cluster.send("GET", cluster.url("n1") + "/actuator/health", null).body())
-                    .contains("\"keyMemoryBytes\"", "\"DOWN\"");
+            cluster.assertHealth(
+                    "n1",
+                    answer -> assertThat(answer.body()).contains("\"keyMemoryBytes\"", "\"DOWN\""));
 
             cluster.kill("n1");
             cluster.restart("n1");

@@ -8,7 +8,6 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -54,10 +53,12 @@ class WrongNodesFileIT {
             cluster.await("the log says so", () -> cluster.log("n1").contains(refusal));
             assertThat(cluster.send("GET", cluster.url("n1") + "/health", null).body())
                     .startsWith("ok, but " + refusal);
-            HttpResponse<String> health =
-                    cluster.send("GET", cluster.url("n1") + "/actuator/health", null);
-            assertThat(health.statusCode()).isEqualTo(503);
-            assertThat(health.body()).contains(refusal);
+            cluster.assertHealth(
+                    "n1",
+                    health -> {
+                        assertThat(health.statusCode()).isEqualTo(503);
+                        assertThat(health.body()).contains(refusal);
+                    });
             assertThat(cluster.get("n2", "key?r=3")).isEqualTo("value");
         }
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -136,8 +137,12 @@ class BackupIT {
             JsonNode persist = cluster.json("n1", "/debug/persist");
             assertThat(persist.path("set_aside_values").asInt()).isEqualTo(22);
             assertThat(cluster.log("n1")).contains(persist.path("set_aside_command").asString());
-            assertThat(cluster.json("n1", "/actuator/health").path("status").asString())
-                    .isEqualTo("UP");
+            cluster.assertHealth(
+                    "n1",
+                    health -> {
+                        JsonNode json = JsonMapper.shared().readTree(health.body());
+                        assertThat(json.path("status").asString()).as("%s", json).isEqualTo("UP");
+                    });
             assertThat(cluster.get("n1", "later-0?r=3")).isNull();
             assertThat(cluster.get("n1", "changed?r=3")).isEqualTo("old");
 

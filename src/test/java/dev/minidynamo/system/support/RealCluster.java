@@ -1,5 +1,6 @@
 package dev.minidynamo.system.support;
 
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A cluster of real processes, started from the program under test on free ports and in a folder of
@@ -259,6 +261,13 @@ public final class RealCluster implements AutoCloseable {
             }
             LockSupport.parkNanos(pause * 1_000_000);
         }
+    }
+
+    /** Checks a node's Actuator health, which is based on a sample that can be a second old. */
+    public void assertHealth(String id, Consumer<HttpResponse<String>> assertions) {
+        Awaitility.await()
+                .untilAsserted(
+                        () -> assertions.accept(send("GET", url(id) + "/actuator/health", null)));
     }
 
     /** Puts a value through a node and returns the status. */
