@@ -20,17 +20,17 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /**
- * The file of an import, which is read again after its check, or to try advice. What comes from a
- * pipe is copied for this: its beginning to memory, and the rest to a temporary file, which has no
- * name, so nothing is left if the process is killed.
+ * The input of an import, which can be read more than once. The beginning of a pipe is buffered in
+ * memory. If needed, the rest goes to an unlinked temporary file, so nothing is left if the process
+ * is killed.
  */
 final class RereadableInput implements AutoCloseable {
 
-    /** Advice is tried on this much of a pipe. */
+    /** Also limits the part of a pipe on which suggested options are tested. */
     private static final int MAX_BYTES_IN_MEMORY = 8 << 20;
 
     /** A pipe may never end, and the user waits for the reason of a refusal. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     private enum Copying {
         NOTHING,
@@ -45,7 +45,7 @@ final class RereadableInput implements AutoCloseable {
     private Copying copying = Copying.NOTHING;
     private ByteArrayOutputStream beginning = new ByteArrayOutputStream();
 
-    /** Whether the pipe has ended within its {@link #beginning}. */
+    /** Whether the pipe has ended, and {@link #beginning} holds all of it. */
     private volatile boolean allInMemory;
 
     /** Null while the memory is enough. */
@@ -142,15 +142,15 @@ final class RereadableInput implements AutoCloseable {
     }
 
     /**
-     * Returns the file, or as much of a pipe as arrives within the limits. The pipe is of no use
-     * afterwards.
+     * Returns the file, or as much of a pipe as arrives within the limits. Do not read {@link
+     * #first} afterwards.
      */
     ImportTrials.Source forTrials() {
         if (!isPipe()) {
             return () -> Files.newInputStream(Path.of(file));
         }
         try {
-            Thread.ofPlatform().daemon().start(this::fillMemory).join(PATIENCE);
+            Thread.ofPlatform().daemon().start(this::fillMemory).join(MAX_WAIT);
         } catch (InterruptedException e) {
             throw ClientException.interrupted();
         }
