@@ -28,6 +28,7 @@ class WrongNodesFileIT {
             String difference =
                     "names siblings=[cart/, todo/], and the cluster has siblings=[cart/]";
             cluster.await("the log says so", () -> cluster.log("n1").contains(difference));
+            cluster.assertHealth("n1", health -> assertThat(health.body()).contains(difference));
             assertThat(cluster.json("n1", "/actuator/health/nodesFile").toString())
                     .contains(difference, "\"UP\"");
             assertThat(cluster.json("n1", "/debug/status").path("nodesFileDifference").asString())
