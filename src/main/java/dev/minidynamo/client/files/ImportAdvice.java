@@ -69,12 +69,14 @@ public final class ImportAdvice {
 
     /**
      * Whether the counts may decide against a likelier answer. They cannot show where the records
-     * are: without a header, every row fits. Nor do they overrule the key that the user has chosen.
+     * are: without a header, every row fits, and so does each fragment that wrong quotes leave. Nor
+     * do they overrule the key that the user has chosen.
      */
     private static boolean mayReplace(Answer answer, Way likelier, ImportOptions asked) {
         ImportOptions own = likelier.result.options();
         return likelier.result.harmed() > 0
                 && answer.options().agreesOn(own, ImportOption.HEADER, ImportOption.ARRAY)
+                && (!own.isHeaderless() || answer.options().agreesOn(own, ImportOption.QUOTES))
                 && (answer.options().agreesOnKey(asked) || !own.agreesOnKey(asked));
     }
 

@@ -143,6 +143,10 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
         return Integer.valueOf(text);
     }
 
+    boolean isHeaderless() {
+        return Objects.equals(headerLine(), NO_HEADER);
+    }
+
     Quotes quotes() {
         try {
             return has(ImportOption.QUOTES)

@@ -131,10 +131,6 @@ final class TableLayout implements RecordLayout {
                 && RecordSource.hasKey(List.of(line.split("[,;\t|]", -1)), options);
     }
 
-    private boolean isHeaderless() {
-        return Objects.equals(options.headerLine(), ImportOptions.NO_HEADER);
-    }
-
     // ---- the shape
 
     private Reading byShape() {
@@ -142,7 +138,7 @@ final class TableLayout implements RecordLayout {
                 samples.stream()
                         .filter(sample ->
                                 sample.isGrid()
-                                        || (isHeaderless()
+                                        || (options.isHeaderless()
                                                 ? sample.splitsMostRows()
                                                 : hasColumns(sample)))
                         .max(
@@ -150,19 +146,19 @@ final class TableLayout implements RecordLayout {
                                         .thenComparingLong(TableSample::regularRows)
                                         .thenComparingInt(TableSample::widest));
         TableSample sample = regular.orElseGet(this::asOneColumn);
-        List<Row> headers = isHeaderless() ? List.of() : possibleHeaders(sample, regular.isEmpty());
+        List<Row> headers =
+                options.isHeaderless() ? List.of() : possibleHeaders(sample, regular.isEmpty());
         if (headers.isEmpty()) {
             return new Reading(sample, null);
         }
-        // A first row such as "# of staff,town" is no remark if only data follows it.
+        // In a grid, "# of staff,town" is no remark if data follows it, and "7,oak," is no title.
         Row first = sample.rows().getFirst();
         Row likeliest = headers.getFirst();
-        boolean onlyDataFollows =
-                !first.equals(likeliest)
-                        && sample.isGrid()
-                        && first.isFull()
-                        && sample.looksLikeData(likeliest);
-        return new Reading(sample, onlyDataFollows ? first : likeliest);
+        boolean beginsAtTop =
+                sample.isGrid()
+                        && first.filled() > 1
+                        && sample.looksLikeData(first.isFull() ? likeliest : first);
+        return new Reading(sample, beginsAtTop ? first : likeliest);
     }
 
     /** A list in which one name has a comma is still one column. */
@@ -212,7 +208,7 @@ final class TableLayout implements RecordLayout {
     // ---- the key
 
     private List<Reading> readingsWithKey() {
-        if (isHeaderless()) {
+        if (options.isHeaderless()) {
             return List.of();
         }
         List<Reading> regular =
@@ -261,7 +257,7 @@ final class TableLayout implements RecordLayout {
     @Override
     public @Nullable ImportQuestion question() {
         if (reading.sample.rows().isEmpty()) {
-            return options.has(ImportOption.HEADER) && !isHeaderless()
+            return options.has(ImportOption.HEADER) && !options.isHeaderless()
                     ? new ImportQuestion(
                             "no row begins at line "
                                     + options.headerLine()
@@ -290,7 +286,7 @@ final class TableLayout implements RecordLayout {
         if (options.has(ImportOption.KEY_NUMBER) && !mayLackHeader(reading)) {
             return null;
         }
-        if (isHeaderless()
+        if (options.isHeaderless()
                 ? options.has(ImportOption.KEY)
                         && options.keyFields().stream().allMatch(this::isColumn)
                 : !withKey.isEmpty()) {
@@ -300,7 +296,8 @@ final class TableLayout implements RecordLayout {
                 reading,
                 reading.sample.rows().stream()
                         .filter(row ->
-                                !isHeaderless() && RecordSource.hasKey(row.stripped(), options))
+                                !options.isHeaderless()
+                                        && RecordSource.hasKey(row.stripped(), options))
                         .findFirst()
                         .orElse(null));
     }
@@ -330,7 +327,7 @@ final class TableLayout implements RecordLayout {
                     other.regularRows() > 1 && other.regularRows() == other.rows().size();
             if (sample.separator() != own.separator()
                     && splitsAll
-                    && (isHeaderless() || !own.splitsMostRows())) {
+                    && (options.isHeaderless() || !own.splitsMostRows())) {
                 return sample;
             }
         }
@@ -425,7 +422,7 @@ final class TableLayout implements RecordLayout {
     public String description() {
         return "a table with "
                 + reading.sample.separatorName()
-                + (isHeaderless() ? " and no header" : "");
+                + (options.isHeaderless() ? " and no header" : "");
     }
 
     @Override

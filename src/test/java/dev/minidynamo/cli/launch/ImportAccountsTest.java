@@ -41,6 +41,9 @@ class ImportAccountsTest extends CommandLineFixture {
 
     private static final Pattern WORD = Pattern.compile("(?:[^ ']|'[^']*')+");
 
+    /** A first record with an empty cell, and quotes with backslashes in irregular tables. */
+    private static final long[] RARE_SEEDS = {2102, 2474, 4001, 8518};
+
     private static TestNode node;
 
     @BeforeAll
@@ -60,7 +63,9 @@ class ImportAccountsTest extends CommandLineFixture {
 
     static LongStream seeds() {
         long first = Long.getLong("import.firstSeed", 0);
-        return LongStream.range(first, first + Long.getLong("import.seeds", 150));
+        return LongStream.concat(
+                LongStream.of(RARE_SEEDS),
+                LongStream.range(first, first + Long.getLong("import.seeds", 150)));
     }
 
     private int runAnew(List<String> words) {
