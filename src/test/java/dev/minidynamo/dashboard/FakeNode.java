@@ -47,6 +47,9 @@ public final class FakeNode implements AutoCloseable {
     /** The methods and keys of all requests for keys. */
     public final Queue<String> asked = new ConcurrentLinkedQueue<>();
 
+    /** The parameter ttl of each write that had one. */
+    public final Queue<String> ttls = new ConcurrentLinkedQueue<>();
+
     /** Whether it refuses requests for keys. */
     public volatile boolean refuses;
 
@@ -261,6 +264,9 @@ public final class FakeNode implements AutoCloseable {
         if (e.getRequestMethod().equals("PUT")) {
             contentTypes.put(key, String.valueOf(e.getRequestHeaders().getFirst("Content-Type")));
             values.put(key, e.getRequestBody().readAllBytes());
+            if (query.containsKey("ttl")) {
+                ttls.add(query.get("ttl"));
+            }
         } else if (!read) {
             values.remove(key);
         }

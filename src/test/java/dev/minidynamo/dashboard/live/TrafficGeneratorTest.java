@@ -89,6 +89,16 @@ class TrafficGeneratorTest {
     }
 
     @Test
+    void itsValuesExpireOnlyAfterAnHourSoThatTheyOutliveASplit() {
+        traffic.start();
+        await().until(() -> traffic.keyCount() == 0);
+
+        assertThat(nodes.all().stream().flatMap(node -> node.ttls.stream()))
+                .hasSize(5)
+                .containsOnly("3600");
+    }
+
+    @Test
     void aRequestThatGetsNoAnswerGoesToAnotherNode() {
         nodes.all().get(1).close();
         traffic.start();
