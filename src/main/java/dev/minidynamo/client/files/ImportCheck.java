@@ -18,8 +18,10 @@ import java.util.List;
  * @param entries the number of entries, with those that have expired or repeat a key
  * @param keys the number of different keys that it would store
  * @param summary says what the other lines would become
+ * @param whole false if only the beginning of the file was available
  */
-public record ImportCheck(long entries, long keys, long repeated, List<String> summary) {
+public record ImportCheck(
+        long entries, long keys, long repeated, List<String> summary, boolean whole) {
 
     /** How many entries a preview shows. */
     public static final int FIRST_ENTRIES = 5;
@@ -46,6 +48,7 @@ public record ImportCheck(long entries, long keys, long repeated, List<String> s
         long nowMillis = System.currentTimeMillis();
         long entries = 0;
         long expired = 0;
+        boolean whole = true;
         try {
             for (KeyLine entry = file.next(); entry != null; entry = file.next()) {
                 entries++;
@@ -56,6 +59,8 @@ public record ImportCheck(long entries, long keys, long repeated, List<String> s
                     visitor.visit(alive, file.line(), repeated.add(entry.key(), file.line()));
                 }
             }
+        } catch (ImportTrials.RestUnknownException e) {
+            whole = false;
         } catch (InvalidInputException invalid) {
             throw new ImportQuestion(
                     "line %d, entry %d: %s".formatted(file.line(), entries + 1, invalid.sentence()),
@@ -64,7 +69,7 @@ public record ImportCheck(long entries, long keys, long repeated, List<String> s
         List<String> summary = new ArrayList<>(ledger.summary(repeated));
         summary.addAll(new KeyImport.Counts(0, expired, 0, 0).summary());
         return new ImportCheck(
-                entries, entries - expired - repeated.count(), repeated.count(), summary);
+                entries, entries - expired - repeated.count(), repeated.count(), summary, whole);
     }
 
     /** Returns the beginning of an entry's value, for a preview. */

@@ -1,7 +1,5 @@
 package dev.minidynamo.client.files;
 
-import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.api.KeySource;
 import dev.minidynamo.client.bulk.RepeatedKeys;
 import dev.minidynamo.client.files.LineLedger.Reason;
 
@@ -30,13 +28,8 @@ public final class ImportTrials {
         }
     }
 
-    /**
-     * A check that has passed.
-     *
-     * @param whole false if it has seen only the beginning of the file
-     */
-    public record Result(
-            ImportOptions options, ImportCheck check, LineLedger ledger, boolean whole) {
+    /** A check that has passed. */
+    public record Result(ImportOptions options, ImportCheck check, LineLedger ledger) {
 
         long lost() {
             return check.repeated() + ledger.count(Reason.INVALID);
@@ -59,7 +52,9 @@ public final class ImportTrials {
                 text.append("; keys after the first " + RepeatedKeys.MAX_KEYS + " may repeat");
             }
             return text
-                    + (whole ? "" : "; the rest of the pipe was not tried, and may lose records");
+                    + (check.whole()
+                            ? ""
+                            : "; the rest of the pipe was not tried, and may lose records");
         }
     }
 
@@ -100,17 +95,16 @@ public final class ImportTrials {
         ImportCheck.Visitor visitor = visitors.get();
         try (InputStream in = source.open()) {
             ImportFile file = new ImportFile(in, options);
-            KnownEntries entries = new KnownEntries(file.entries(_ -> true, maxValueBytes));
             ImportCheck check =
                     ImportCheck.of(
-                            entries,
+                            file.entries(_ -> true, maxValueBytes),
                             file.ledger(),
                             firstWins,
                             (entry, line, isNew) -> {
                                 guard.visit(entry, line, isNew);
                                 visitor.visit(entry, line, isNew);
                             });
-            last = new Result(options, check, file.ledger(), entries.whole);
+            last = new Result(options, check, file.ledger());
             return last;
         }
     }
@@ -126,32 +120,6 @@ public final class ImportTrials {
             return new ImportFile(in, options).text().sampleBeyondAscii();
         } catch (RestUnknownException e) {
             return "";
-        }
-    }
-
-    /** The entries as far as the source has them. */
-    private static final class KnownEntries implements KeySource {
-
-        private final KeySource all;
-        private boolean whole = true;
-
-        KnownEntries(KeySource all) {
-            this.all = all;
-        }
-
-        @Override
-        public @Nullable KeyLine next() throws IOException {
-            try {
-                return all.next();
-            } catch (RestUnknownException e) {
-                whole = false;
-                return null;
-            }
-        }
-
-        @Override
-        public int line() {
-            return all.line();
         }
     }
 }
