@@ -40,7 +40,7 @@ public record Attempt(Result result, @Nullable ServerAnswer answer, String probl
 
     static Attempt of(ServerAnswer answer, Timing timing) {
         return new Attempt(
-                KeyClient.isUnavailable(answer.status()) ? Result.UNAVAILABLE : Result.ANSWERED,
+                answer.http().isUnavailable() ? Result.UNAVAILABLE : Result.ANSWERED,
                 answer,
                 "",
                 timing);

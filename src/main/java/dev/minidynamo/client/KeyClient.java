@@ -14,8 +14,6 @@ import tools.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +28,8 @@ import java.util.function.Supplier;
  * first of its servers that answers, and in an older form if that server runs an older release.
  * Several threads may use it.
  *
- * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link RetryRule} decides about all
- * repetitions. The methods throw a {@link ClientException} if no server answers.
+ * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link Failover} makes all repetitions.
+ * The methods throw a {@link ClientException} if no server answers.
  */
 public final class KeyClient {
 
@@ -49,22 +47,12 @@ public final class KeyClient {
     private static final int MAX_OLD_PAGE_KEYS = 1_000;
 
     private final ClientRuntime runtime;
-    private final Supplier<List<Server>> servers;
+    private final Failover failover;
     private final Duration timeout;
-    private final int maxAttempts;
-
     private final WriteDeadlines deadlines;
 
     /** The servers that have been found to run an older release. */
     private final Set<Server> older = ConcurrentHashMap.newKeySet();
-
-    /** The server that is asked first; null before the first attempt. */
-    private volatile @Nullable Server preferred;
-
-    /** Until a server has answered, the address is probably wrong, so one round is enough. */
-    private volatile boolean anyAnswered;
-
-    private volatile LinkEstimate link = LinkEstimate.FAST;
 
     /** Creates a client that repeats no request which a server has answered. */
     public KeyClient(ClientRuntime runtime, Supplier<List<Server>> servers, Duration timeout) {
@@ -83,9 +71,8 @@ public final class KeyClient {
             int maxAttempts) {
         this.runtime = runtime;
         this.deadlines = new WriteDeadlines(runtime);
-        this.servers = servers;
+        this.failover = new Failover(runtime, servers, timeout, maxAttempts);
         this.timeout = timeout;
-        this.maxAttempts = maxAttempts;
     }
 
     /** Returns a client that asks only one node. */
@@ -97,6 +84,10 @@ public final class KeyClient {
         return runtime;
     }
 
+    public Failover failover() {
+        return failover;
+    }
+
     // ---- one key
 
     /**
@@ -105,7 +96,7 @@ public final class KeyClient {
      */
     public ServerAnswer send(KeyLine line, KeyQuery query) {
         AtomicReference<KeyLine> next = new AtomicReference<>(line);
-        return untilDone(server -> {
+        return failover.untilDone(server -> {
             Attempt attempt = attempt(server, Objects.requireNonNull(next.get()), query);
             ServerAnswer answer = attempt.answer();
             if (answer == null || answer.status() == 413) { // A proxy may refuse the size.
@@ -139,7 +130,7 @@ public final class KeyClient {
         ValueToWrite value = line.values().isEmpty() ? null : line.values().getFirst();
         NodeClient.Body body =
                 value == null ? null : new NodeClient.Body(value.contentType(), value.bytes());
-        long allowed = link.allowedMillis(line.bytes());
+        long allowed = failover.link().allowedMillis(line.bytes());
         Duration wait = timeout.plusMillis(allowed - LinkEstimate.WRITE_MILLIS);
         return write(
                 server,
@@ -214,24 +205,19 @@ public final class KeyClient {
                         query.pathOfList(prefix, cursor, limit),
                         old.pathOfList(prefix, cursor, limit),
                         old.pathOfList(prefix, cursor, Math.min(limit, MAX_OLD_PAGE_KEYS)));
-        return untilDone(server -> read(server, forms));
-    }
-
-    /** Returns what the attempts so far have shown about the link, such as the size for a batch. */
-    public LinkEstimate link() {
-        return link;
+        return failover.untilDone(server -> read(server, forms));
     }
 
     /**
-     * Sends a batch once, as one of some {@link Attempts}. Only its sender knows which of its lines
-     * have to be repeated.
+     * Sends a batch once, as one of some {@link Failover.Attempts}. Only its sender knows which of
+     * its lines have to be repeated.
      *
      * @param bytes its size, as it was counted for {@link LinkEstimate#hasRoom}
      */
     public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
             throws IOException {
         NodeClient.Body body = new NodeClient.Body("application/x-ndjson", lines);
-        long allowed = link.allowedMillis(bytes);
+        long allowed = failover.link().allowedMillis(bytes);
         return write(
                 server,
                 bytes,
@@ -255,7 +241,7 @@ public final class KeyClient {
 
     /** Returns the limits of the cluster, or {@link KeyApiDescription#UNKNOWN}. */
     public KeyApiDescription describe() {
-        ServerAnswer answer = untilDone(this::askForTime);
+        ServerAnswer answer = failover.untilDone(this::askForTime);
         KeyApiDescription description =
                 cartPrefixesIn(answer) == null ? null : answer.as(KeyApiDescription.class);
         return description != null && description.maxValueBytes() > 0
@@ -268,19 +254,22 @@ public final class KeyClient {
      * without batches.
      */
     public @Nullable List<String> cartPrefixes() {
-        ServerAnswer answer = untilDone(this::askForTime);
+        ServerAnswer answer = failover.untilDone(this::askForTime);
         if (takesBatches(answer) && cartPrefixesIn(answer) == null) {
-            answer = untilDone(this::askForTime); // The description may only have been lost.
+            answer =
+                    failover.untilDone(
+                            this::askForTime); // The description may only have been lost.
         }
         if (!takesBatches(answer)) {
-            if (isUnavailable(answer.status())) {
+            if (answer.http().isUnavailable()) {
                 throw isOfNode(answer.http())
                         ? answer.refusal()
                         : new ClientException(
                                 ClientException.Kind.UNREACHABLE, answer.refusal().sentence());
             }
-            // The server may be no node at all.
-            anyAnswered = String.valueOf(answer.header("Allow")).contains("PUT");
+            if (!String.valueOf(answer.header("Allow")).contains("PUT")) {
+                failover.forgetAnswers();
+            }
             return null;
         }
         return Objects.requireNonNullElse(
@@ -311,7 +300,7 @@ public final class KeyClient {
                             timeout);
         }
         Attempt attempt = Attempt.of(new ServerAnswer(server, answer), Attempt.Timing.NONE);
-        if (isUnavailable(answer.status()) && answer.header(KeyHeaders.TIME) == null) {
+        if (answer.isUnavailable() && answer.header(KeyHeaders.TIME) == null) {
             return attempt;
         }
         deadlines.record(server, answer);
@@ -353,103 +342,5 @@ public final class KeyClient {
             older.add(server);
         }
         return older.contains(server);
-    }
-
-    // ---- failover and repetition
-
-    /** A dashboard answers 502 if its node has ended during a write. */
-    public static boolean isUnavailable(int status) {
-        return status == 502 || status == 503 || status == 504;
-    }
-
-    /** Makes one attempt; throws an exception only if nothing can have been written. */
-    public interface Sender {
-        Attempt sendTo(Server server) throws IOException;
-    }
-
-    private ServerAnswer untilDone(Sender sender) {
-        Attempts attempts = new Attempts();
-        Attempt last = attempts.send(sender);
-        boolean earlierMayBeStored = false;
-        while (attempts.repeatsAfter(last)) {
-            earlierMayBeStored |= last.mayBeStored();
-            last = attempts.send(sender);
-        }
-        ServerAnswer answer = last.answer();
-        boolean indeterminate = earlierMayBeStored || last.result() == Attempt.Result.UNANSWERED;
-        if (answer == null) {
-            throw indeterminate
-                    ? new ClientException(
-                            ClientException.Kind.INDETERMINATE,
-                            attempts.noAnswer().sentence() + " The write may have been stored")
-                    : attempts.noAnswer();
-        }
-        return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
-    }
-
-    public Attempts newAttempts() {
-        return new Attempts();
-    }
-
-    /** The attempts for one request or batch. Carries out what {@link RetryRule} decides. */
-    public final class Attempts {
-
-        /** The first one gets the next attempt. */
-        private final List<Server> inOrder = new ArrayList<>();
-
-        private final Map<Server, String> problems = new LinkedHashMap<>();
-        private RetryRule.Failures failures = RetryRule.Failures.NONE;
-
-        private Attempts() {}
-
-        public Attempt send(Sender sender) {
-            if (failures.servers() == 0) {
-                inOrder.clear();
-                inOrder.addAll(servers.get());
-                Collections.rotate(inOrder, -Math.max(0, inOrder.indexOf(preferred)));
-            }
-            if (inOrder.isEmpty()) {
-                return Attempt.unreachable("");
-            }
-            Server server = inOrder.getFirst();
-            Attempt attempt;
-            try {
-                attempt = sender.sendTo(server);
-            } catch (IOException e) {
-                attempt = Attempt.unreachable(ClientException.reasonOf(e));
-            }
-            if (attempt.answer() == null) {
-                problems.put(server, server.name() + " (" + attempt.problem() + ")");
-            } else {
-                anyAnswered = true;
-            }
-            return attempt;
-        }
-
-        /** Waits for as long as is necessary, and returns whether another attempt follows. */
-        public boolean repeatsAfter(Attempt attempt) {
-            RetryRule rule =
-                    new RetryRule(
-                            inOrder.size(), anyAnswered ? maxAttempts : 1, timeout.toMillis());
-            RetryRule.Decision decision;
-            synchronized (KeyClient.this) {
-                decision = rule.decide(attempt, failures, link);
-                link = decision.link();
-            }
-            failures = decision.failures();
-            Collections.rotate(inOrder, decision.step() == RetryRule.Step.NEXT_SERVER ? -1 : 0);
-            preferred = inOrder.isEmpty() ? null : inOrder.getFirst();
-            runtime.sleep(decision.waitMillis());
-            return decision.step() != RetryRule.Step.END;
-        }
-
-        public ClientException noAnswer() {
-            return new ClientException(
-                    ClientException.Kind.UNREACHABLE,
-                    "no node answered"
-                            + (problems.isEmpty()
-                                    ? ""
-                                    : ": " + String.join(", ", problems.values())));
-        }
     }
 }

@@ -138,6 +138,11 @@ public final class NodeClient implements ClientRuntime {
             return status >= 200 && status < 300;
         }
 
+        /** A dashboard answers 502 if its node has ended during a write. */
+        public boolean isUnavailable() {
+            return status == 502 || status == 503 || status == 504;
+        }
+
         public String text() {
             return new String(bytes, StandardCharsets.UTF_8);
         }

@@ -1,4 +1,10 @@
-/** Sends requests to nodes, and turns to the next node if one does not answer. */
+/**
+ * Sends requests to nodes, and turns to the next node if one does not answer.
+ *
+ * <p>{@link KeyClient} builds a request, and {@link WriteDeadlines} gives a write its deadline. The
+ * result is an {@link Attempt}. {@link RetryRule} decides what follows it, and {@link Failover}
+ * carries that out. Time and network come from a {@link ClientRuntime}.
+ */
 @NullMarked
 package dev.minidynamo.client;
 

@@ -8,6 +8,7 @@ import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.AnswerReader;
 import dev.minidynamo.client.Attempt;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.Failover;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.Server;
@@ -112,13 +113,13 @@ final class BatchSender {
 
         /** Sends batches of the lines that are still open, for as long as that is worthwhile. */
         void run() {
-            KeyClient.Attempts attempts = client.newAttempts();
+            Failover.Attempts attempts = client.failover().newAttempts();
             for (List<Integer> batch = nextBatch(0);
                     !batch.isEmpty();
                     batch = nextBatch(batch.getFirst())) {
                 if (support == Support.SINGLE_REQUESTS || !fits(batch.getFirst(), 0)) {
                     sendSingly(batch);
-                    attempts = client.newAttempts();
+                    attempts = client.failover().newAttempts();
                 } else {
                     Attempt attempt = post(batch, attempts);
                     if (!attempts.repeatsAfter(attempt)
@@ -149,7 +150,7 @@ final class BatchSender {
             long bytes = bytesOf(index);
             return index != invalid
                     && batchBytes + bytes <= BYTES_PER_BATCH
-                    && client.link().hasRoom(batchBytes, bytes);
+                    && client.failover().link().hasRoom(batchBytes, bytes);
         }
 
         private long bytesOf(int index) {
@@ -176,7 +177,7 @@ final class BatchSender {
         // ---- batches
 
         /** Sends a batch once, and records the results of its lines. */
-        private Attempt post(List<Integer> open, KeyClient.Attempts attempts) {
+        private Attempt post(List<Integer> open, Failover.Attempts attempts) {
             Attempt attempt =
                     attempts.send(
                             server -> client.post(server, encode(open), bytesOf(open), query));

@@ -1,7 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
@@ -129,7 +128,7 @@ public class KeyListService {
             KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
             if (page != null) {
                 answers.pages.put(node.id(), page);
-            } else if (KeyClient.isUnavailable(answer.status())) {
+            } else if (answer.isUnavailable()) {
                 answers.failed = true;
             } else {
                 answers.refusing.add(node.id());

@@ -1,0 +1,144 @@
+package dev.minidynamo.client;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Repeats the requests of a {@link KeyClient} as {@link RetryRule} decides, and remembers what they
+ * have shown about the servers and the link. Several threads may use it.
+ */
+public final class Failover {
+
+    private final ClientRuntime runtime;
+    private final Supplier<List<Server>> servers;
+    private final Duration timeout;
+    private final int maxAttempts;
+
+    /** The server that is asked first; null before the first attempt. */
+    private volatile @Nullable Server preferred;
+
+    /** Until a server has answered, the address is probably wrong, so one round is enough. */
+    private volatile boolean anyAnswered;
+
+    private volatile LinkEstimate link = LinkEstimate.FAST;
+
+    Failover(
+            ClientRuntime runtime,
+            Supplier<List<Server>> servers,
+            Duration timeout,
+            int maxAttempts) {
+        this.runtime = runtime;
+        this.servers = servers;
+        this.timeout = timeout;
+        this.maxAttempts = maxAttempts;
+    }
+
+    public LinkEstimate link() {
+        return link;
+    }
+
+    /** Limits requests to one round again, because the server that has answered may be no node. */
+    void forgetAnswers() {
+        anyAnswered = false;
+    }
+
+    /** Makes one attempt; throws an exception only if nothing can have been written. */
+    public interface Sender {
+        Attempt sendTo(Server server) throws IOException;
+    }
+
+    /** Returns the last answer; throws a {@link ClientException} if the last attempt has none. */
+    ServerAnswer untilDone(Sender sender) {
+        Attempts attempts = new Attempts();
+        Attempt last = attempts.send(sender);
+        boolean earlierMayBeStored = false;
+        while (attempts.repeatsAfter(last)) {
+            earlierMayBeStored |= last.mayBeStored();
+            last = attempts.send(sender);
+        }
+        ServerAnswer answer = last.answer();
+        boolean indeterminate = earlierMayBeStored || last.result() == Attempt.Result.UNANSWERED;
+        if (answer == null) {
+            throw indeterminate
+                    ? new ClientException(
+                            ClientException.Kind.INDETERMINATE,
+                            attempts.noAnswer().sentence() + " The write may have been stored")
+                    : attempts.noAnswer();
+        }
+        return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
+    }
+
+    public Attempts newAttempts() {
+        return new Attempts();
+    }
+
+    /** The attempts for one request or batch. */
+    public final class Attempts {
+
+        /** The first one gets the next attempt. */
+        private final List<Server> inOrder = new ArrayList<>();
+
+        private final Map<Server, String> problems = new LinkedHashMap<>();
+        private RetryRule.Failures failures = RetryRule.Failures.NONE;
+
+        private Attempts() {}
+
+        public Attempt send(Sender sender) {
+            if (failures.servers() == 0) {
+                inOrder.clear();
+                inOrder.addAll(servers.get());
+                Collections.rotate(inOrder, -Math.max(0, inOrder.indexOf(preferred)));
+            }
+            if (inOrder.isEmpty()) {
+                return Attempt.unreachable("");
+            }
+            Server server = inOrder.getFirst();
+            Attempt attempt;
+            try {
+                attempt = sender.sendTo(server);
+            } catch (IOException e) {
+                attempt = Attempt.unreachable(ClientException.reasonOf(e));
+            }
+            if (attempt.answer() == null) {
+                problems.put(server, server.name() + " (" + attempt.problem() + ")");
+            } else {
+                anyAnswered = true;
+            }
+            return attempt;
+        }
+
+        /** Waits for as long as is necessary, and returns whether another attempt follows. */
+        public boolean repeatsAfter(Attempt attempt) {
+            RetryRule rule =
+                    new RetryRule(
+                            inOrder.size(), anyAnswered ? maxAttempts : 1, timeout.toMillis());
+            RetryRule.Decision decision;
+            synchronized (Failover.this) {
+                decision = rule.decide(attempt, failures, link);
+                link = decision.link();
+            }
+            failures = decision.failures();
+            Collections.rotate(inOrder, decision.step() == RetryRule.Step.NEXT_SERVER ? -1 : 0);
+            preferred = inOrder.isEmpty() ? null : inOrder.getFirst();
+            runtime.sleep(decision.waitMillis());
+            return decision.step() != RetryRule.Step.END;
+        }
+
+        public ClientException noAnswer() {
+            return new ClientException(
+                    ClientException.Kind.UNREACHABLE,
+                    "no node answered"
+                            + (problems.isEmpty()
+                                    ? ""
+                                    : ": " + String.join(", ", problems.values())));
+        }
+    }
+}
