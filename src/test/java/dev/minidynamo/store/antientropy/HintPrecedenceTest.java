@@ -43,6 +43,25 @@ class HintPrecedenceTest {
         assertThat(rounds).containsExactly(121_000L, 242_000L);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {HintPrecedence.MIN_HINTS - 1, HintPrecedence.MIN_HINTS})
+    @Tag("slow")
+    void manyHintsEndAComparisonThatIsUnderWay(int hints) {
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(2, 2, 1, 0);
+        net.node(1).antiEntropy.setEnabled(false);
+        for (int i = 0; i < 2_000; i++) {
+            net.node(1).put("key-" + i, net.live(60_000, 20));
+        }
+        assertThat(net.loop.runUntil(() -> net.node(2).size() > 0, 10_000)).isTrue();
+
+        for (int i = 0; i < hints; i++) {
+            net.node(2).antiEntropy.onHintStored();
+        }
+
+        assertThat(net.converges(2_000)).isEqualTo(hints < HintPrecedence.MIN_HINTS);
+        assertThat(net.converges(10_000)).isTrue();
+    }
+
     /** The links are slow, so that a comparison begins before many hints have arrived. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
