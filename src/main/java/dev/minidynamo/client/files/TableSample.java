@@ -33,25 +33,9 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
     private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
 
     /**
-     * Also has the rows that only backslashes make valid. Without them, a wrong separator could fit
-     * better than the right one. The reader of the records asks about their quotes.
-     *
      * @param complete whether {@code head} is the whole file; otherwise its last row may be cut off
      */
     static TableSample of(String head, boolean complete, char separator, ImportOptions options) {
-        TableSample usual = read(head, complete, separator, options);
-        if (usual.regular || options.has(ImportOption.QUOTES) || !head.contains("\\\"")) {
-            return usual;
-        }
-        TableSample escaped =
-                read(head, complete, separator, options.with(ImportOption.QUOTES, "backslash"));
-        return escaped.regularRows() > usual.regularRows()
-                ? new TableSample(separator, escaped.rows, false)
-                : usual;
-    }
-
-    private static TableSample read(
-            String head, boolean complete, char separator, ImportOptions options) {
         int line = Math.max(1, Objects.requireNonNullElse(options.headerLine(), 1));
         List<Row> rows = new ArrayList<>();
         boolean valid = true;
@@ -84,7 +68,17 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
         if (!complete && rows.size() > 1) {
             rows.removeLast();
         }
-        return new TableSample(separator, rows, valid && haveSameLength(rows));
+        TableSample sample = new TableSample(separator, rows, valid && haveSameLength(rows));
+        if (valid || options.has(ImportOption.QUOTES) || !head.contains("\\\"")) {
+            return sample;
+        }
+        // Without the rows that need backslashes, a wrong separator could fit better than this one.
+        // The reader of the records asks about their quotes.
+        TableSample escaped =
+                of(head, complete, separator, options.with(ImportOption.QUOTES, "backslash"));
+        return escaped.regularRows() > sample.regularRows()
+                ? new TableSample(separator, escaped.rows, false)
+                : sample;
     }
 
     private static boolean haveSameLength(List<Row> rows) {

@@ -511,4 +511,17 @@ class ImportFileTest {
         assertThat(String.join(" ", repeated.summary()))
                 .contains("same key: 1, at line 8,", "only the first 1500000 keys");
     }
+
+    @Test
+    void validQuotesAreNotReadWithBackslashesEvenIfTheRowsDifferInLength() throws IOException {
+        String table = "id,a,b\n3,\"\\\"\"\n\"\"\",\"\\\"\"\"\n2,\",7\"\n1,\n";
+        ImportOptions options =
+                ImportOptions.NONE
+                        .with(ImportOption.HEADER, "none")
+                        .with(ImportOption.KEY, "column 1");
+
+        assertThat(read(table, options))
+                .map(line -> line.split(" ")[0])
+                .containsExactly("id", "3", "2", "1");
+    }
 }
