@@ -49,7 +49,9 @@ public final class ImportAdvice {
         List<Way> ways = new ArrayList<>();
         for (Answer answer : answers.reversed()) {
             // Of a further question, only the best answer is shown.
-            if (step > 1 && !ways.isEmpty() && !mayReplace(answer, ways.getFirst(), asked)) {
+            if (step > 1
+                    && !ways.isEmpty()
+                    && !mayReplace(answer.options(), ways.getFirst(), asked)) {
                 continue;
             }
             Way way = follow(answer, asked, step);
@@ -59,7 +61,7 @@ public final class ImportAdvice {
                                     other -> other.result.options().equals(way.result.options()))) {
                 boolean better =
                         !ways.isEmpty()
-                                && mayReplace(answer, ways.getFirst(), asked)
+                                && mayReplace(way.result.options(), ways.getFirst(), asked)
                                 && way.result.harmed() < ways.getFirst().result.harmed();
                 ways.add(better ? 0 : ways.size(), way);
             }
@@ -72,12 +74,12 @@ public final class ImportAdvice {
      * are: without a header, every row fits, and so does each fragment that wrong quotes leave. Nor
      * do they overrule the key that the user has chosen.
      */
-    private static boolean mayReplace(Answer answer, Way likelier, ImportOptions asked) {
+    private static boolean mayReplace(ImportOptions other, Way likelier, ImportOptions asked) {
         ImportOptions own = likelier.result.options();
         return likelier.result.harmed() > 0
-                && answer.options().agreesOn(own, ImportOption.HEADER, ImportOption.ARRAY)
-                && (!own.isHeaderless() || answer.options().agreesOn(own, ImportOption.QUOTES))
-                && (answer.options().agreesOnKey(asked) || !own.agreesOnKey(asked));
+                && other.agreesOn(own, ImportOption.HEADER, ImportOption.ARRAY)
+                && (!own.isHeaderless() || other.agreesOn(own, ImportOption.QUOTES))
+                && (other.agreesOnKey(asked) || !own.agreesOnKey(asked));
     }
 
     private @Nullable Way follow(Answer answer, ImportOptions asked, int step) throws IOException {

@@ -143,7 +143,7 @@ final class TableLayout implements RecordLayout {
                                                 : hasColumns(sample)))
                         .max(
                                 Comparator.comparing(TableSample::isGrid)
-                                        .thenComparingLong(TableSample::regularRows)
+                                        .thenComparingLong(TableLayout::rankByRows)
                                         .thenComparingInt(TableSample::widest));
         TableSample sample = regular.orElseGet(this::asOneColumn);
         List<Row> headers =
@@ -159,6 +159,11 @@ final class TableLayout implements RecordLayout {
                         && first.filled() > 1
                         && sample.looksLikeData(first.isFull() ? likeliest : first);
         return new Reading(sample, beginsAtTop ? first : likeliest);
+    }
+
+    /** Of two grids, the one with more rows has split cells at their line ends. */
+    private static long rankByRows(TableSample sample) {
+        return sample.isGrid() ? -sample.regularRows() : sample.regularRows();
     }
 
     /** A list in which one name has a comma is still one column. */

@@ -42,7 +42,7 @@ class ImportAccountsTest extends CommandLineFixture {
     private static final Pattern WORD = Pattern.compile("(?:[^ ']|'[^']*')+");
 
     /** A first record with an empty cell, and quotes with backslashes in irregular tables. */
-    private static final long[] RARE_SEEDS = {2102, 2474, 4001, 8518};
+    private static final long[] RARE_SEEDS = {2102, 2474, 4001, 8518, 708532};
 
     private static TestNode node;
 

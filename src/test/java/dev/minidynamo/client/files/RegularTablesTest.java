@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * Random tables by RFC 4180, with cells of any text. {@code -Dimport.seeds} sets their number, and
@@ -60,6 +61,9 @@ class RegularTablesTest {
     /** One column with such a cell is also a table with another separator, below the title "id". */
     private static final Pattern OTHER_HEADER = Pattern.compile("(?i)id\\W*[;|\t]|[;|\t]\\W*id");
 
+    /** Commas cut the lines of this table with semicolons into rows of one length. */
+    private static final long TWO_GRIDS_SEED = 705376;
+
     private final List<Map<String, String>> records = new ArrayList<>();
     private final Map<String, Object> stored = new LinkedHashMap<>();
     private Random random;
@@ -68,7 +72,8 @@ class RegularTablesTest {
     @Test
     void aRegularTableIsSimplyReadAndItsAdviceKeepsEveryRecord() throws IOException {
         long first = Long.getLong("import.firstSeed", 0);
-        for (long seed = first; seed < first + Long.getLong("import.seeds", 200); seed++) {
+        LongStream seeds = LongStream.range(first, first + Long.getLong("import.seeds", 200));
+        for (long seed : LongStream.concat(LongStream.of(TWO_GRIDS_SEED), seeds).toArray()) {
             random = Random.from(new SplittableRandom(seed));
             generate();
             try {
