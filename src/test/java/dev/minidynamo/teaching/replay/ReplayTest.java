@@ -119,6 +119,29 @@ class ReplayTest {
                 .matches("A client reads cart/ann through n4. n4 answers: .*milk.*bread.*");
     }
 
+    /** If a heartbeat follows the end of the split at once, so does the hint. */
+    @Test
+    @Tag("slow")
+    void aSplitEndsBeforeAHintCrossesIt() {
+        for (int millis = 4_000; millis < 4_500; millis += 20) {
+            NotedCluster nodes = NotedCluster.of(3);
+            // After this restart, the timers of n1 fire later than those of the others.
+            nodes.kill(1);
+            nodes.run(1_030);
+            nodes.start(1);
+            nodes.run(2_000);
+            nodes.split(1);
+            nodes.run(millis).put(2, "lunch", "fish");
+            nodes.unite();
+            nodes.run(2_000);
+            assertThat(nodes.steps(null))
+                    .as("a write after %d ms", millis)
+                    .containsSubsequence(
+                            "All links work again.",
+                            "n2 delivers its hint to n1, which now has lunch = fish.");
+        }
+    }
+
     @Test
     @Tag("slow")
     void aSplitThatBeganLongBeforeTheFirstShownRequest() {

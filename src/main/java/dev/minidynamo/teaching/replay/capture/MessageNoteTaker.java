@@ -7,24 +7,56 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Passes the messages of a node on without a change, and notes those about single keys. */
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Passes the messages of a node on without a change, and notes those about single keys, and the
+ * faults of their links.
+ */
 final class MessageNoteTaker {
 
     /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
     private static final int FEW_COPIES = 16;
 
     private final ReplayNoteBuffer buffer;
+    private final Supplier<List<Note.Fault>> faults;
 
-    MessageNoteTaker(ReplayNoteBuffer buffer) {
+    /** Null at first, so that a new process notes that its links have no faults yet. */
+    private @Nullable List<Note.Fault> lastFaults;
+
+    MessageNoteTaker(ReplayNoteBuffer buffer, Supplier<List<Note.Fault>> faults) {
         this.buffer = buffer;
+        this.faults = faults;
+    }
+
+    /** Notes the faults of the node's links if they have changed. */
+    void noteFaults() {
+        List<Note.Fault> now = faults.get();
+        if (!now.equals(lastFaults)) {
+            lastFaults = now;
+            buffer.add(new Note.Links(now));
+        }
+    }
+
+    /**
+     * Keeps a replay from showing a message on a link that is still cut. Messages without a key
+     * count too, because a heartbeat makes the peer send its hints at once.
+     */
+    private void noteFaultsBeforeMessage(@Nullable Key key) {
+        if (key == null || buffer.isNoted(key)) {
+            noteFaults();
+        }
     }
 
     /** Returns a transport that notes what the node sends to others, and their replies. */
     Transport sending(Transport real) {
         return (to, request, priority, timeoutMillis, onReply) -> {
             Key key = ReplayValueTruncator.keyOf(request);
+            noteFaultsBeforeMessage(key);
             if (key == null || !buffer.isNoted(key)) {
                 real.send(to, request, priority, timeoutMillis, onReply);
                 return;
@@ -50,6 +82,7 @@ final class MessageNoteTaker {
     RequestHandler handling(NodeId self, RequestHandler real, CopyNoteTaker copies) {
         return (from, request, onReply) -> {
             Key key = ReplayValueTruncator.keyOf(request);
+            noteFaultsBeforeMessage(key);
             if (request instanceof Request.Fetch) {
                 real.handle(from, request, noteCopies(from, copies, onReply));
             } else if (key == null || !buffer.isNoted(key)) {

@@ -10,8 +10,6 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.VersionSource;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -26,10 +24,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
     private static final long POLL_MILLIS = 50;
 
     private final ReplayNoteBuffer buffer;
-    private final Supplier<List<Note.Fault>> faults;
-
-    /** Null at first, so that a new process notes that its links have no faults yet. */
-    private @Nullable List<Note.Fault> lastFaults;
+    private final MessageNoteTaker messages;
 
     private long lastRing;
 
@@ -43,12 +38,17 @@ public final class NoteTakingAssembly extends NodeAssembly {
             NodeEnvironment environment,
             ReplayNoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
-        super(
-                options,
-                environment.withRemote(new MessageNoteTaker(buffer).sending(environment.remote())));
+        this(options, environment, buffer, new MessageNoteTaker(buffer, faults));
+    }
 
+    private NoteTakingAssembly(
+            NodeOptions options,
+            NodeEnvironment environment,
+            ReplayNoteBuffer buffer,
+            MessageNoteTaker messages) {
+        super(options, environment.withRemote(messages.sending(environment.remote())));
         this.buffer = buffer;
-        this.faults = faults;
+        this.messages = messages;
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
                             noteRingAndFaults(ring);
                             buffer.sampleMoreKeys();
                         });
-        node.intercept(real -> new MessageNoteTaker(buffer).handling(self, real, copies));
+        node.intercept(real -> messages.handling(self, real, copies));
     }
 
     /** Notes a changed ring and changed faults of links. */
@@ -94,10 +94,6 @@ public final class NoteTakingAssembly extends NodeAssembly {
             lastRing = ring.fingerprint();
             buffer.add(new Note.Uses(ring.members()));
         }
-        List<Note.Fault> now = faults.get();
-        if (!now.equals(lastFaults)) {
-            lastFaults = now;
-            buffer.add(new Note.Links(now));
-        }
+        messages.noteFaults();
     }
 }
