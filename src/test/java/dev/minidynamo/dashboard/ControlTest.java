@@ -11,6 +11,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code /control}: what the dashboard does to nodes, links and the ring, by forms and by JSON. */
+@Tag("slow")
 class ControlTest extends AbstractDashboardTest {
 
     /** Comes from the dashboard's own page. */

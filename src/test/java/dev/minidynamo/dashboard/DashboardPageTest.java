@@ -12,6 +12,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import dev.minidynamo.dashboard.live.EventStreamHub;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +230,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
+    @Tag("slow")
     void aLinkIsShownAsTheNodesReportIt() {
         FakeNode n1 = nodes.all().getFirst();
         n1.links =
@@ -251,6 +253,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
+    @Tag("slow")
     void pausedHintDeliveryIsShown() {
         FakeNode n1 = nodes.all().getFirst();
         n1.hintsPaused = true;

@@ -17,6 +17,7 @@ import dev.minidynamo.server.http.RawHttp;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import java.util.stream.IntStream;
  * The client with real sockets and a real node behind a proxy. {@link ClientTimingTest} has the
  * cases that take time.
  */
+@Tag("slow")
 class UnansweredWritesTest {
 
     private TestNode node;

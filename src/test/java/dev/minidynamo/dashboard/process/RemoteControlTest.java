@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -132,6 +133,7 @@ class RemoteControlTest {
     }
 
     @Test
+    @Tag("slow")
     void anUnfinishedAnswerOfTheAgentTimesOut() {
         server.stubFor(get("/slow").willReturn(okJson(UP).withChunkedDribbleDelay(2, 60_000)));
         NodeClient http = new NodeClient(null, null, null);

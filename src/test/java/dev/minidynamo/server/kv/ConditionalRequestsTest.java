@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.server.AbstractOneNodeTest;
 import dev.minidynamo.server.http.RawHttp;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void aDateIsHeededWhereNoVersionIsNamed() throws IOException {
         put("/kv/conditions", "v");
         await().until(() -> getWith(sinceItsDate()).status() == 304);

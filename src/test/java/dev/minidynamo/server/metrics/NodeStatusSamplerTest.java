@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.ports.Scheduler;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -45,6 +46,7 @@ class NodeStatusSamplerTest {
     }
 
     @Test
+    @Tag("slow")
     void aStuckLoopIsDistinguishedFromALateOne() {
         assertThat(samples.latestUnlessHung()).isNotNull();
         hung = true;

@@ -26,6 +26,7 @@ import dev.minidynamo.store.protocol.Transport.Priority;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -42,6 +43,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Batching, priorities, bounds and fault rules of the transport, towards a peer that keeps count.
  */
+@Tag("slow")
 class HttpTransportTest {
 
     private final List<RequestBatch> batches = new CopyOnWriteArrayList<>();

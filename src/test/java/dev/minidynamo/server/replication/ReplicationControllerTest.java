@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -182,6 +183,7 @@ class ReplicationControllerTest {
 
     @Test
     @DisplayName("A link that is cut at one end is silent at the other (P12)")
+    @Tag("slow")
     void aLinkThatIsCutAtOneEndIsSilentAtTheOther() {
         second.faults.put(N1, true, 0, 0, 60);
         List<Reply> replies = new CopyOnWriteArrayList<>();
