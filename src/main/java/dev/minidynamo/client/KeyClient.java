@@ -28,8 +28,8 @@ import java.util.function.Supplier;
  * first of its servers that answers, and in an older form if that server runs an older release.
  * Several threads may use it.
  *
- * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link Failover} makes all repetitions.
- * The methods throw a {@link ClientException} if no server answers.
+ * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link Failover} repeats failed
+ * requests. The methods throw a {@link ClientException} if no server answers.
  */
 public final class KeyClient {
 
@@ -256,9 +256,8 @@ public final class KeyClient {
     public @Nullable List<String> cartPrefixes() {
         ServerAnswer answer = failover.untilDone(this::askForTime);
         if (takesBatches(answer) && cartPrefixesIn(answer) == null) {
-            answer =
-                    failover.untilDone(
-                            this::askForTime); // The description may only have been lost.
+            // The answer to OPTIONS may have been lost, so it is requested once more.
+            answer = failover.untilDone(this::askForTime);
         }
         if (!takesBatches(answer)) {
             if (answer.http().isUnavailable()) {

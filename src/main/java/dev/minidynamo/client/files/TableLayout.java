@@ -151,7 +151,8 @@ final class TableLayout implements RecordLayout {
         if (headers.isEmpty()) {
             return new Reading(sample, null);
         }
-        // In a grid, "# of staff,town" is no remark if data follows it, and "7,oak," is no title.
+        // The first row of a grid can resemble a remark ("# of staff,town") or a padded title
+        // ("7,oak,"). It is kept if data follows the remark, or if the title looks like data.
         Row first = sample.rows().getFirst();
         Row likeliest = headers.getFirst();
         boolean beginsAtTop =
@@ -161,7 +162,10 @@ final class TableLayout implements RecordLayout {
         return new Reading(sample, beginsAtTop ? first : likeliest);
     }
 
-    /** Of two grids, the one with more rows has split cells at their line ends. */
+    /**
+     * Prefers more regular rows. Among grids it prefers fewer, because a wrong separator turns a
+     * quoted cell of several lines into several rows.
+     */
     private static long rankByRows(TableSample sample) {
         return sample.isGrid() ? -sample.regularRows() : sample.regularRows();
     }

@@ -72,8 +72,8 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
         if (valid || options.has(ImportOption.QUOTES) || !head.contains("\\\"")) {
             return sample;
         }
-        // Without the rows that need backslashes, a wrong separator could fit better than this one.
-        // The reader of the records asks about their quotes.
+        // Rows with \" were skipped above, so a wrong separator could seem to fit better. They are
+        // read here only for their shape; TableRecords still asks the user about the quotes.
         TableSample escaped =
                 of(head, complete, separator, options.with(ImportOption.QUOTES, "backslash"));
         return escaped.regularRows() > sample.regularRows()

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Passes the messages of a node on without a change, and notes those about single keys, and the
- * faults of their links.
+ * Forwards the messages of a node unchanged. Notes the messages about single keys, and the faults
+ * of the node's links.
  */
 final class MessageNoteTaker {
 
