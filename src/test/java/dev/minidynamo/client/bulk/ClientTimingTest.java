@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeySource;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ScriptedCluster;
 import dev.minidynamo.client.ScriptedCluster.Fault;
@@ -116,6 +117,31 @@ class ClientTimingTest {
         cluster.outages.put(0, new Outage(Fault.PAUSED, 60_000));
         assertThatThrownBy(() -> put(1)).hasMessage("no node answered: n1 (timeout).");
         assertThat(cluster.sent).extracting(Sent::method).containsExactly("OPTIONS");
+    }
+
+    @Test
+    void aNodeThatHasNotAnsweredAWriteGetsNoFurtherOneWhileItIsPaused() {
+        cluster.outages.put(1, new Outage(Fault.PAUSED, 60_000));
+        KeyClient client = cluster.client(Duration.ofSeconds(1), 1);
+        assertThatThrownBy(() -> client.send(line(0, 1), KeyQuery.NONE))
+                .hasMessageEndingWith("The write may have been stored.");
+        assertThatThrownBy(() -> client.send(line(1, 1), KeyQuery.NONE))
+                .hasMessage("no node answered: n1 (timeout).");
+        assertThat(cluster.sent)
+                .extracting(Sent::method)
+                .containsExactly("OPTIONS", "PUT", "OPTIONS");
+    }
+
+    @Test
+    void theTimeIsRequestedAgainAfterTenSecondsWithoutAWrite() {
+        KeyClient client = cluster.client(TIMEOUT, 1);
+        for (long idleMillis : new long[] {0, 9_000, 11_000}) {
+            cluster.sleep(idleMillis);
+            assertThat(client.send(line(0, 1), KeyQuery.NONE).ok()).isTrue();
+        }
+        assertThat(cluster.sent)
+                .extracting(Sent::method)
+                .containsExactly("OPTIONS", "PUT", "PUT", "OPTIONS", "PUT");
     }
 
     @Test

@@ -103,7 +103,10 @@ class UnansweredWritesTest {
         KeyLine add = KeyLine.put(cart, new byte[1], "text/plain");
         client.send(add, KeyQuery.NONE);
         String context = client.send(KeyLine.get(cart), KeyQuery.NONE).context();
+        assertThat(context).isNotEmpty();
         assertThat(client.send(add.replacing(context), KeyQuery.NONE).ok()).isTrue();
+        assertThat(client.send(KeyLine.delete(cart).replacing(context), KeyQuery.NONE).ok())
+                .isTrue();
         new KeyDeletion(client, KeyQuery.NONE).delete(cart, _ -> true, _ -> {});
         node.setClockForward(Duration.ofMinutes(2));
 
@@ -111,7 +114,8 @@ class UnansweredWritesTest {
                 write -> new String(write.body(), StandardCharsets.UTF_8).contains("\"get\""));
         assertThat(proxy.writes)
                 .extracting(UnreliableProxy.Write::method)
-                .containsSubsequence("PUT", "DELETE", "POST", "POST", "PUT", "PUT", "POST");
+                .containsSubsequence(
+                        "PUT", "DELETE", "POST", "POST", "PUT", "PUT", "DELETE", "POST");
         for (UnreliableProxy.Write write : proxy.writes) {
             assertThat(proxy.deliver(write).text()).contains("rejected", "deadline");
         }

@@ -57,12 +57,12 @@ final class UnreliableProxy implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String deadline = exchange.getRequestHeaders().getFirst(KeyHeaders.DEADLINE);
             Write request =
                     new Write(
                             exchange.getRequestMethod(),
                             exchange.getRequestURI().toString(),
-                            deadline == null ? "" : KeyHeaders.DEADLINE + ": " + deadline + "\r\n",
+                            headerLine(exchange, KeyHeaders.DEADLINE)
+                                    + headerLine(exchange, KeyHeaders.CONTEXT),
                             exchange.getRequestBody().readAllBytes());
             boolean isWrite = !List.of("GET", "OPTIONS").contains(request.method);
             if (isWrite) {
@@ -80,8 +80,14 @@ final class UnreliableProxy implements AutoCloseable {
         }
     }
 
+    private static String headerLine(HttpExchange exchange, String name) {
+        String value = exchange.getRequestHeaders().getFirst(name);
+        return value == null ? "" : name + ": " + value + "\r\n";
+    }
+
     private void answer(HttpExchange exchange, RawHttp.Answer answer) throws IOException {
-        for (String name : List.of("Content-Type", KeyHeaders.REPLICAS, KeyHeaders.TIME)) {
+        for (String name :
+                List.of("Content-Type", KeyHeaders.REPLICAS, KeyHeaders.TIME, KeyHeaders.CONTEXT)) {
             if (answer.header(name) != null && !(older && name.equals(KeyHeaders.TIME))) {
                 exchange.getResponseHeaders().set(name, answer.header(name));
             }

@@ -105,6 +105,20 @@ class BatchOperationTest {
                         ((WriteOutcome.Written) written).version().wallMillis() <= deadline[0]);
     }
 
+    /** A strict write reads first, so it gets its version a round trip after its start. */
+    @Test
+    void aLineIsRejectedIfTheDeadlinePassesAfterItsStart() {
+        script.cluster.network.links().slow(0, 1, 300);
+        script.cluster.network.links().slow(0, 2, 300);
+        long deadline = script.node(0).node().coordinator().versionMillis() + 100;
+        OperationOptions strict =
+                new OperationOptions(2, QuorumMode.STRICT, 2_000).withDeadline(deadline);
+        assertThat(run(List.of(store(0, 1, strict))).getFirst())
+                .isInstanceOf(WriteOutcome.Rejected.class)
+                .asString()
+                .contains("its deadline passed");
+    }
+
     @Test
     void readsBeyondTheSizeOfAnAnswerAreSkipped() {
         run(stores(6, 1_500));
