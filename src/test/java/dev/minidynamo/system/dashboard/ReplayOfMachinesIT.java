@@ -26,10 +26,13 @@ import java.util.stream.IntStream;
  */
 class ReplayOfMachinesIT {
 
+    /** The correction of a node's clock can be wrong by the time that a message takes. */
+    private static final long CLOCK_ERROR_MILLIS = 1_000;
+
     private static RealCluster cluster;
     private static RealProcess dashboard;
 
-    /** The time at which the test began; earlier events are not in its replay. */
+    /** The time at which the test began; its replay begins shortly before. */
     private long began;
 
     @BeforeAll
@@ -104,7 +107,8 @@ class ReplayOfMachinesIT {
     }
 
     private String replay(String key) {
-        return String.join("\n", ReplayReader.steps(cluster, "?key=" + key + "&from=" + began));
+        long from = began - CLOCK_ERROR_MILLIS;
+        return String.join("\n", ReplayReader.steps(cluster, "?key=" + key + "&from=" + from));
     }
 
     @Test
