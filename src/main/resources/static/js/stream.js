@@ -64,7 +64,9 @@ function connect() {
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
   apply(all.values);
-  if (all.values.page !== document.body.dataset.page) mayReload ? location.reload() : changeMembers();
+  const restarted = all.values.started !== document.body.dataset.started;
+  document.body.dataset.started = all.values.started;
+  if (all.values.page !== document.body.dataset.page) mayReload && restarted ? location.reload() : changeMembers();
   tell("snapshot", all);
 }
 

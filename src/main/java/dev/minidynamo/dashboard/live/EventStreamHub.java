@@ -52,6 +52,9 @@ public final class EventStreamHub {
     private final List<Page> pages = new CopyOnWriteArrayList<>();
     private Map<String, String> values;
 
+    /** Tells a page whether this is still the process of the dashboard that it came from. */
+    private final long startedMillis = System.currentTimeMillis();
+
     /**
      * The last version number that a part of the page got. It starts at the current time, so that
      * versions are higher than those of an earlier process of the dashboard.
@@ -92,6 +95,7 @@ public final class EventStreamHub {
     private Map<String, String> valuesOf(ClusterSnapshot snapshot) {
         Map<String, String> all = LivePageTexts.of(snapshot, actionsInProgress);
         all.putAll(traffic.values());
+        all.put("started", Long.toString(startedMillis));
         boolean empty = snapshot.keys() <= traffic.keyCount();
         all.put("store.empty", empty ? "true" : "");
         return all;

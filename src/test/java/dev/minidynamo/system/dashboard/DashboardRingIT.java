@@ -24,6 +24,16 @@ class DashboardRingIT extends DashboardFixture {
     void aNodeJoinsGetsItsShareAndLeavesAgain() {
         post("/control/samples");
         DashboardPage page = live();
+
+        // The page of an earlier dashboard with other nodes reloads when it connects.
+        DashboardPage.hide(page.page(), true);
+        page.page()
+                .evaluate("Object.assign(document.body.dataset, {started: 'earlier', page: '0'})");
+        page.page().evaluate("document.body.dataset.neverReloaded = ''");
+        DashboardPage.hide(page.page(), false);
+        seen(page.find("[data-never-reloaded]")).hasCount(0);
+        seen(page.find("#stream")).hasAttribute("data-state", "live");
+
         page.press("a");
         seen(page.find("#plan")).containsText("n4 will take about 25 % of all copies: ");
         seen(page.find("#plan")).containsText("it would change for 75 %.");
@@ -60,6 +70,12 @@ class DashboardRingIT extends DashboardFixture {
         page.labelled("Remove n3").click();
         seen(page.find("#plan-result .problem")).containsText("add another node first");
 
+        // A page whose stream is quiet polls. A reload would lose the answer to its action.
+        page.page().route("**/events", (Route held) -> {});
+        DashboardPage.hide(page.page(), true);
+        DashboardPage.hide(page.page(), false);
+        seen(page.find("#stream")).hasAttribute("data-state", "polling");
+        page.page().evaluate("document.body.dataset.neverReloaded = ''");
         page.find("#add-node").click();
         seen(page.find("#plan")).isVisible();
         page.find("#five-nodes").click();
@@ -67,6 +83,10 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find(".sentence")).containsText("5 of 5 nodes up");
         seen(page.find("#five-nodes")).hasCount(0);
         seen(page.find("#plan")).hasCount(0); // it was for the ring before
+        seen(page.find("[data-never-reloaded]")).hasCount(1);
+        page.page().unroute("**/events");
+        DashboardPage.hide(page.page(), false);
+        seen(page.find("#stream")).hasAttribute("data-state", "live");
 
         page.labelled("Kill n5").click();
         page.isIn("n5", "down");
