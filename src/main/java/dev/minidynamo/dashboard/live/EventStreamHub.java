@@ -52,7 +52,7 @@ public final class EventStreamHub {
     private final List<Page> pages = new CopyOnWriteArrayList<>();
     private Map<String, String> values;
 
-    /** Tells a page whether this is still the process of the dashboard that it came from. */
+    /** Pages compare this time with the one they know, to detect a restart of the dashboard. */
     private final long startedMillis = System.currentTimeMillis();
 
     /**
