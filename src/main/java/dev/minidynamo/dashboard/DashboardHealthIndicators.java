@@ -34,25 +34,31 @@ class DashboardHealthIndicators {
                         .map(NodeSnapshot::id)
                         .filter(id -> !up.contains(id))
                         .toList();
-        return (snapshot.nodesToAsk().stream().limit(1).anyMatch(snapshot::servesEveryKey)
+        return (snapshot.nodesToAsk().stream()
+                                .limit(1)
+                                .anyMatch(snapshot.availability()::servesEveryKey)
                         ? Health.up()
                         : Health.down())
                 .withDetail("up", up)
                 .withDetail("down", down)
                 .withDetail("takesWrites", takesWrites(snapshot))
-                .withDetail("takesNewKeys", takesWrites(snapshot) && !snapshot.refusesNewKeys())
-                .withDetail("readsEveryKey", snapshot.readsEveryKey())
+                .withDetail(
+                        "takesNewKeys",
+                        takesWrites(snapshot) && !snapshot.availability().refusesNewKeys())
+                .withDetail("readsEveryKey", snapshot.availability().readsEveryKey())
                 .build();
     }
 
     private static boolean servesKeys(ClusterSnapshot snapshot) {
-        return takesWrites(snapshot) && snapshot.readsEveryKey();
+        return takesWrites(snapshot) && snapshot.availability().readsEveryKey();
     }
 
     /** Whether the node that gets the requests for {@code /kv} reaches enough others. */
     private static boolean takesWrites(ClusterSnapshot snapshot) {
-        return snapshot.takesWrites()
-                && snapshot.takingWrites().contains(snapshot.nodesToAsk().getFirst().id());
+        return snapshot.availability().takesWrites()
+                && snapshot.availability()
+                        .takingWrites()
+                        .contains(snapshot.nodesToAsk().getFirst().id());
     }
 
     /** Replaces Spring's indicator, which knows nothing of the nodes. */

@@ -128,12 +128,12 @@ class DashboardClaimsTest {
     private void checkClaimsAndKill(int victim, int members) {
         ClusterSnapshot before = checkClaims();
         inject(Fault.DEAD, victim, members);
-        if (before.spare() > 0) {
+        if (before.availability().spare() > 0) {
             assertThat(running())
                     .as(describe(before))
                     .anyMatch(node ->
                             reads(node, QuorumMode.SLOPPY) && writes(node, QuorumMode.SLOPPY));
-            if (before.spareForStrictRequests() > 0) {
+            if (before.availability().spareForStrictRequests() > 0) {
                 assertThat(running())
                         .as(describe(before))
                         .anyMatch(node ->
@@ -152,8 +152,11 @@ class DashboardClaimsTest {
                         .filter(node -> writes(node, QuorumMode.SLOPPY))
                         .map(node -> node.id.value())
                         .toList();
-        assertThat(snapshot.readsEveryKey()).as(state).isEqualTo(!reading.isEmpty());
-        assertThat(snapshot.refusesNewKeys() ? List.of() : snapshot.takingWrites())
+        assertThat(snapshot.availability().readsEveryKey()).as(state).isEqualTo(!reading.isEmpty());
+        assertThat(
+                        snapshot.availability().refusesNewKeys()
+                                ? List.of()
+                                : snapshot.availability().takingWrites())
                 .as(state)
                 .isEqualTo(writing);
 

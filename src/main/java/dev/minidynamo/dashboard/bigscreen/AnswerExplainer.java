@@ -223,7 +223,9 @@ final class AnswerExplainer {
                     .filter(node -> !listed.contains(node))
                     .filter(node ->
                             !cluster.runs(node)
-                                    || cluster.unreachableFrom(form.node()).contains(node))
+                                    || cluster.availability()
+                                            .unreachableFrom(form.node())
+                                            .contains(node))
                     .forEach(down::add);
         }
         return List.copyOf(down);

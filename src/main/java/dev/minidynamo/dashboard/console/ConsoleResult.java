@@ -132,7 +132,7 @@ public record ConsoleResult(
                     "Delete removes only the values that the client has read. Press Get first.",
                     curl);
         }
-        List<String> unreachable = cluster.unreachableFrom(form.node());
+        List<String> unreachable = cluster.availability().unreachableFrom(form.node());
         boolean mayBeOld = mayBeOld(response, cluster.config(), unreachable.size());
         String headline =
                 mayBeOld

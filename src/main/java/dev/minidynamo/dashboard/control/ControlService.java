@@ -77,12 +77,12 @@ public final class ControlService {
 
     /** Whether this action would make the cluster refuse writes, even if only during a restart. */
     public boolean stopsWrites(String node, Action action) {
-        return action != Action.RESUME && poller.snapshot().losesWritesWithout(node);
+        return action != Action.RESUME && poller.snapshot().availability().losesWritesWithout(node);
     }
 
     public boolean stopsWrites(LinkFaultRequest fault) {
         Link cut = Link.cut(fault.a().value(), fault.b().value());
-        return fault.drop() && poller.snapshot().losesWritesWith(List.of(cut));
+        return fault.drop() && poller.snapshot().availability().losesWritesWith(List.of(cut));
     }
 
     /**
@@ -276,7 +276,7 @@ public final class ControlService {
 
     public boolean splitStopsWrites() {
         ClusterSnapshot snapshot = poller.snapshot();
-        return snapshot.losesWritesWith(snapshot.split());
+        return snapshot.availability().losesWritesWith(snapshot.split());
     }
 
     /**

@@ -279,7 +279,8 @@ public class KeysService {
     KeysException explain(ClientException failure) {
         ClusterSnapshot snapshot = poller.snapshot();
         String meaning =
-                snapshot.spareForLists() < 0 || !snapshot.takesWrites()
+                snapshot.availability().spareForLists() < 0
+                                || !snapshot.availability().takesWrites()
                         ? "Too many nodes were down, cut off or catching up to reach every key."
                                 + " Try again when all nodes are up and connected."
                         : "The cluster could not do this.";

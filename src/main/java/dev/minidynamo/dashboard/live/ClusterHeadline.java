@@ -22,7 +22,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     String text() {
         return describeState()
-                + snapshot.reportedProblem().map(problem -> " " + problem).orElse("");
+                + snapshot.warnings().reportedProblem().map(problem -> " " + problem).orElse("");
     }
 
     private String describeState() {
@@ -92,9 +92,10 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             links(faults, true);
         }
         links(faults, false);
-        addClause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
-        addClause(faults, snapshot.outOfMemory(), "out of memory for keys");
-        addClause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
+        addClause(
+                faults, snapshot.warnings().onAnotherRing(), "on a different ring than this page");
+        addClause(faults, snapshot.warnings().outOfMemory(), "out of memory for keys");
+        addClause(faults, snapshot.warnings().shortOfMemory(), "almost out of memory for keys");
         List<NodeSnapshot> catchingUp = snapshot.catchingUp();
         addClause(
                 faults,
@@ -155,36 +156,39 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     }
 
     private boolean isServing() {
-        return snapshot.takesWrites()
-                && snapshot.refusingWrites().isEmpty()
-                && !snapshot.refusesNewKeys()
-                && snapshot.readsEveryKey()
-                && !snapshot.refusesDefaultRequests();
+        return snapshot.availability().takesWrites()
+                && snapshot.availability().refusingWrites().isEmpty()
+                && !snapshot.availability().refusesNewKeys()
+                && snapshot.availability().readsEveryKey()
+                && !snapshot.availability().refusesDefaultRequests();
     }
 
     /** Says which requests fail; returns {@code otherwise} if none do. */
     private String describeFailingRequests(String otherwise) {
-        if (!snapshot.takesWrites() && !snapshot.answersReads()) {
+        if (!snapshot.availability().takesWrites() && !snapshot.availability().answersReads()) {
             return "reads and writes are refused";
         }
         List<String> failing = new ArrayList<>();
-        if (!snapshot.takesWrites()) {
+        if (!snapshot.availability().takesWrites()) {
             failing.add("writes are refused");
-        } else if (snapshot.refusesNewKeys()) {
+        } else if (snapshot.availability().refusesNewKeys()) {
             failing.add("new keys are refused");
-        } else if (!snapshot.refusingWrites().isEmpty()) {
+        } else if (!snapshot.availability().refusingWrites().isEmpty()) {
             failing.add(
-                    "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites()));
+                    "writes succeed only through "
+                            + DisplayFormat.list(snapshot.availability().takingWrites()));
         }
-        if (!snapshot.answersReads()) {
+        if (!snapshot.availability().answersReads()) {
             failing.add("reads are refused");
-        } else if (!snapshot.readsEveryKey()) {
+        } else if (!snapshot.availability().readsEveryKey()) {
             failing.add("some keys cannot be read");
         }
         if (!failing.isEmpty()) {
             return String.join(", and ", failing);
         }
-        return snapshot.refusesDefaultRequests() ? "strict requests fail for some keys" : otherwise;
+        return snapshot.availability().refusesDefaultRequests()
+                ? "strict requests fail for some keys"
+                : otherwise;
     }
 
     private String hints() {

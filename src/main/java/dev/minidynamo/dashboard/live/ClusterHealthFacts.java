@@ -37,20 +37,21 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
 
     /** Returns the state that the icon shows: {@code ok}, {@code degraded} or {@code lost}. */
     public String level() {
-        if (snapshot.spare() < 0
-                || snapshot.refusesDefaultRequests()
-                || snapshot.refusesNewKeys()) {
+        if (snapshot.availability().spare() < 0
+                || snapshot.availability().refusesDefaultRequests()
+                || snapshot.availability().refusesNewKeys()) {
             return "lost";
         }
         boolean healthy =
                 snapshot.up() == snapshot.nodes().size()
                         && snapshot.links().isEmpty()
                         && snapshot.hints() == 0
-                        && snapshot.shortOfMemory().isEmpty()
-                        && snapshot.outOfMemory().isEmpty()
-                        && snapshot.reportedProblem().isEmpty()
-                        && snapshot.onAnotherRing().isEmpty()
-                        && snapshot.spare() >= snapshot.spareAfterCatchUp()
+                        && snapshot.warnings().shortOfMemory().isEmpty()
+                        && snapshot.warnings().outOfMemory().isEmpty()
+                        && snapshot.warnings().reportedProblem().isEmpty()
+                        && snapshot.warnings().onAnotherRing().isEmpty()
+                        && snapshot.availability().spare()
+                                >= snapshot.availability().spareAfterCatchUp()
                         && (snapshot.catchingUp().isEmpty() || snapshot.keys() == 0);
         return healthy ? "ok" : "degraded";
     }
@@ -58,14 +59,14 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     private List<String> parts(boolean withFigures) {
         List<String> parts = new ArrayList<>();
         parts.add(snapshot.up() + " of " + snapshot.nodes().size() + " nodes up");
-        List<String> onAnotherRing = snapshot.onAnotherRing();
+        List<String> onAnotherRing = snapshot.warnings().onAnotherRing();
         if (!onAnotherRing.isEmpty()) {
             parts.add(String.join(", ", onAnotherRing) + " on a different ring than this page");
         }
         parts.add(writes() + " (W=" + snapshot.config().w() + ")");
-        if (!snapshot.answersReads()) {
+        if (!snapshot.availability().answersReads()) {
             parts.add("reads refused (R=" + snapshot.config().r() + ")");
-        } else if (!snapshot.readsEveryKey()) {
+        } else if (!snapshot.availability().readsEveryKey()) {
             parts.add("some keys cannot be read");
         }
         for (NodeSnapshot node : snapshot.nodes()) {
@@ -77,10 +78,12 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                 parts.add(withFigures ? state + " " + DisplayFormat.duration(ageMillis) : state);
             }
         }
-        if (!snapshot.outOfMemory().isEmpty()) {
-            parts.add(DisplayFormat.list(snapshot.outOfMemory()) + " out of memory for keys");
+        if (!snapshot.warnings().outOfMemory().isEmpty()) {
+            parts.add(
+                    DisplayFormat.list(snapshot.warnings().outOfMemory())
+                            + " out of memory for keys");
         }
-        List<String> shortOfMemory = snapshot.shortOfMemory();
+        List<String> shortOfMemory = snapshot.warnings().shortOfMemory();
         if (!shortOfMemory.isEmpty()) {
             parts.add(DisplayFormat.list(shortOfMemory) + " almost out of memory for keys");
         }
@@ -91,7 +94,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
                 parts.add(values + " set aside on " + node.id());
             }
         }
-        String versions = snapshot.versionDifference();
+        String versions = snapshot.warnings().versionDifference();
         if (versions != null) {
             parts.add("program versions differ: " + versions);
         }
@@ -101,7 +104,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         }
         String hints = withFigures ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
         parts.add((snapshot.hints() == 0 ? "no hints" : hints) + " waiting");
-        if (!snapshot.refusesNewKeys()) {
+        if (!snapshot.availability().refusesNewKeys()) {
             parts.add(spare());
         }
         return parts;
@@ -109,29 +112,32 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
 
     /** Says through which nodes writes succeed, if some nodes answer but refuse writes. */
     private String writes() {
-        if (!snapshot.takesWrites()) {
+        if (!snapshot.availability().takesWrites()) {
             return "writes refused";
         }
-        if (snapshot.refusesNewKeys()) {
+        if (snapshot.availability().refusesNewKeys()) {
             return "new keys refused";
         }
-        return snapshot.refusingWrites().isEmpty()
+        return snapshot.availability().refusingWrites().isEmpty()
                 ? "writes OK"
-                : "writes only through " + DisplayFormat.list(snapshot.takingWrites());
+                : "writes only through "
+                        + DisplayFormat.list(snapshot.availability().takingWrites());
     }
 
     /** Returns how many nodes can fail while requests of every kind succeed. */
     private int spareForAll() {
-        return Math.min(snapshot.spareForLists(), snapshot.spareForStrictRequests());
+        return Math.min(
+                snapshot.availability().spareForLists(),
+                snapshot.availability().spareForStrictRequests());
     }
 
     /** Returns the kinds of requests that fail although sloppy ones succeed for every key. */
     private List<String> refused() {
         List<String> refused = new ArrayList<>();
-        if (snapshot.spareForLists() < 0) {
+        if (snapshot.availability().spareForLists() < 0) {
             refused.add("lists");
         }
-        if (snapshot.spareForStrictRequests() < 0) {
+        if (snapshot.availability().spareForStrictRequests() < 0) {
             refused.add("some strict requests");
         }
         return refused;
@@ -144,8 +150,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     private String until() {
         List<String> catchingUp = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();
         boolean limits =
-                snapshot.spareAfterCatchUp() > snapshot.spare()
-                        || snapshot.spareForListsAfterCatchUp() > snapshot.spareForLists();
+                snapshot.availability().spareAfterCatchUp() > snapshot.availability().spare()
+                        || snapshot.availability().spareForListsAfterCatchUp()
+                                > snapshot.availability().spareForLists();
         if (catchingUp.isEmpty() || !limits) {
             return "";
         }
@@ -156,8 +163,10 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     }
 
     private String missing() {
-        int sloppy = snapshot.missingNodes(1);
-        int strict = snapshot.missingNodes(Math.max(snapshot.config().r(), snapshot.config().w()));
+        int sloppy = snapshot.availability().missingNodes(1);
+        int strict =
+                snapshot.availability()
+                        .missingNodes(Math.max(snapshot.config().r(), snapshot.config().w()));
         return "needs "
                 + DisplayFormat.count(sloppy, "more node")
                 + " to serve all keys"
@@ -165,7 +174,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     }
 
     private String spare() {
-        int sloppy = snapshot.spare();
+        int sloppy = snapshot.availability().spare();
         if (sloppy < 0) {
             return missing();
         }

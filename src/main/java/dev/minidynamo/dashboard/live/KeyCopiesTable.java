@@ -154,7 +154,7 @@ public record KeyCopiesTable(
                         .map(node -> node.node().value())
                         .toList();
         return holders.size() < snapshot.config().w()
-                && snapshot.refusingWrites().containsAll(holders);
+                && snapshot.availability().refusingWrites().containsAll(holders);
     }
 
     /** Counts on one node, so the number is a lower bound unless that node has every key. */

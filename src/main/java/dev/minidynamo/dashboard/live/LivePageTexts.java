@@ -91,7 +91,7 @@ final class LivePageTexts {
         values.put(id + "state", state(node));
         values.put(id + "asof", asOf(node));
         values.put(id + "stale", flag(!node.answering()));
-        values.put(id + "confirm", flag(snapshot.losesWritesWithout(node.id())));
+        values.put(id + "confirm", flag(snapshot.availability().losesWritesWithout(node.id())));
 
         ProcessState state = node.view().state();
         boolean controllable = action.isEmpty() && node.view().controllable();
@@ -146,7 +146,7 @@ final class LivePageTexts {
     /** Returns the short line below a node's name: its progress, or else the age of its fault. */
     private String detail(NodeSnapshot node) {
         String remark = remark(node);
-        if (node.healthy() && snapshot.versionDifference() != null) {
+        if (node.healthy() && snapshot.warnings().versionDifference() != null) {
             return joined("runs " + version(node.report()), remark);
         }
         return node.healthy() || (!remark.isEmpty() && remark.equals(transferProgress(node)))
@@ -277,7 +277,8 @@ final class LivePageTexts {
     }
 
     private void links() {
-        values.put("split.confirm", flag(snapshot.losesWritesWith(snapshot.split())));
+        values.put(
+                "split.confirm", flag(snapshot.availability().losesWritesWith(snapshot.split())));
         List<String> ids = snapshot.nodes().stream().map(NodeSnapshot::id).toList();
         for (int i = 0; i < ids.size(); i++) {
             for (int j = i + 1; j < ids.size(); j++) {
@@ -288,7 +289,7 @@ final class LivePageTexts {
 
     private void link(String a, String b) {
         String name = "link." + a + "." + b;
-        String confirm = flag(snapshot.losesWritesWith(List.of(Link.cut(a, b))));
+        String confirm = flag(snapshot.availability().losesWritesWith(List.of(Link.cut(a, b))));
         values.put(name + ".confirm", confirm);
         values.put("link." + b + "." + a + ".confirm", confirm);
         values.put(name, "ok");

@@ -71,17 +71,17 @@ class ClusterSnapshotTest {
     void nodesThatConsiderEachOtherDownFormNoQuorum() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN);
         ClusterSnapshot parted = told(told(all, "n1", missing("n2")), "n2", missing("n1"));
-        assertThat(all.takesWrites()).isTrue();
-        assertThat(parted.takesWrites()).isFalse();
+        assertThat(all.availability().takesWrites()).isTrue();
+        assertThat(parted.availability().takesWrites()).isFalse();
     }
 
     @Test
     void writesDependOnTheNodeThatBridgesACutLink() {
         ClusterSnapshot parted =
                 cut(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP), "n1-n2");
-        assertThat(parted.losesWritesWithout("n3")).isTrue();
-        assertThat(parted.losesWritesWithout("n1")).isFalse();
-        assertThat(parted.losesWritesWith(List.of(Link.cut("n1", "n3")))).isFalse();
+        assertThat(parted.availability().losesWritesWithout("n3")).isTrue();
+        assertThat(parted.availability().losesWritesWithout("n1")).isFalse();
+        assertThat(parted.availability().losesWritesWith(List.of(Link.cut("n1", "n3")))).isFalse();
         assertThat(new ClusterHealthFacts(parted).sentence()).endsWith("can lose 0 nodes");
     }
 
@@ -89,9 +89,9 @@ class ClusterSnapshotTest {
     @CsvSource({"3, -1, lost", "5, 1, degraded"})
     void aClusterCutInPartsServesWhatItsLargestPartCanServe(int nodes, int spare, String level) {
         ClusterSnapshot parted = cut(healthy(nodes), "n1-n2", "n1-n3", "n2-n3");
-        assertThat(parted.spare()).isEqualTo(spare);
+        assertThat(parted.availability().spare()).isEqualTo(spare);
         assertThat(new ClusterHealthFacts(parted).level()).isEqualTo(level);
-        assertThat(parted.losesWritesWithout("n1")).isFalse();
+        assertThat(parted.availability().losesWritesWithout("n1")).isFalse();
     }
 
     @Test
