@@ -55,7 +55,7 @@ import java.util.stream.IntStream;
 public final class ClientHistoryChecker implements SimClients.Invoker {
 
     private static final long TIMEOUT_MILLIS = 1_000;
-    private static final long SLACK_MILLIS = 700;
+    static final long SLACK_MILLIS = 700;
 
     /** How far off a node may be that has heard the clocks of all others, some of them late. */
     private static final long CLOCK_ERROR_MILLIS = 2_000;
@@ -81,11 +81,15 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         this.monitor = monitor;
         this.clients = new SimClients(cluster, this);
         this.deletes = new TombstoneOriginChecker(cluster);
-        this.strict = new StrictHistoryChecker(monitor, operations);
+        this.strict = new StrictHistoryChecker(monitor);
     }
 
     SimClients clients() {
         return clients;
+    }
+
+    RecordedOperation operation(int id) {
+        return operations.get(id);
     }
 
     TombstoneOriginChecker deletes() {
@@ -142,7 +146,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         long ageMillis = (cluster.loop.nowNanos() - put.invokedNanos) / 1_000_000;
         return put.request.ttlMillis() > 0
                 && (ageMillis + CLOCK_ERROR_MILLIS >= put.request.ttlMillis()
-                        || PlanQueries.manyClocksAreWrong(cluster.plan));
+                        || PlanQueries.manyClocksAreWrong(monitor.plan()));
     }
 
     /** Sends a batch. Each of its lines is checked like a single request. */
@@ -220,10 +224,14 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     }
 
     private RecordedOperation begin(PlanStep.Request request) {
+        return begin(request, cluster.keys.get(request.key()), request.value());
+    }
+
+    RecordedOperation begin(PlanStep.Request request, Key key, byte[] value) {
         SimNode target = cluster.nodes.get(request.node());
         Node node = target.node();
-        Key key = cluster.keys.get(request.key());
-        RecordedOperation operation = new RecordedOperation(request, key, cluster.loop.nowNanos());
+        RecordedOperation operation =
+                new RecordedOperation(request, key, value, cluster.loop.nowNanos());
         operation.began = ++moment;
         // A change of the ring must not hide what the first owners held before it.
         operation.heldEverywhere =
@@ -248,7 +256,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         return operation;
     }
 
-    private void reached(SimNode target, RecordedOperation operation) {
+    void reached(SimNode target, RecordedOperation operation) {
         operation.ring = target.ring();
         operation.cluster = target.node().ring().members().config();
         operation.quorum = operation.request.quorum(operation.cluster);
@@ -293,7 +301,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(operation.request.id()));
     }
 
-    private void wrote(RecordedOperation operation, WriteOutcome outcome) {
+    void wrote(RecordedOperation operation, WriteOutcome outcome) {
         operation.written = outcome;
         operation.waitedForHintLog =
                 outcome.replicas().stream()
@@ -325,7 +333,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                 && logs != null
                 && !logs.contains(answer.fallbackFor())
                 && node.isSyncing()
-                && PlanQueries.hasSlowDiskThroughout(cluster.plan, node);
+                && PlanQueries.hasSlowDiskThroughout(monitor.plan(), node);
     }
 
     /** P5: all nodes that have agreed on a ring have the same r and w. */
@@ -385,14 +393,14 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     }
 
     /** P8: a put was stamped after all that its coordinator was seen to stamp before. */
-    void sawPut(Cell.Live cell) {
-        RecordedOperation source = operations.get(RecordedOperation.idOf(cell));
+    void sawPut(Key key, Cell.Live cell) {
+        RecordedOperation source = monitor.putOf(key, cell);
         if (source != null) {
             checkStamp(source, cell.version());
         }
     }
 
-    private void read(RecordedOperation operation, ReadOutcome outcome) {
+    void read(RecordedOperation operation, ReadOutcome outcome) {
         operation.read = outcome;
         ended(operation);
         saysWhatItWas(operation, outcome.rounds().strict());
@@ -427,7 +435,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** Whether a node has answered that cannot know that it has lost data. */
     private boolean comesFromHiddenLoss(ReadOutcome outcome) {
-        return PlanQueries.hidesLostData(cluster.plan)
+        return PlanQueries.hidesLostData(monitor.plan())
                 && outcome.replicas().stream()
                         .filter(answer -> answer.answer() == Kind.MISSING)
                         .anyMatch(answer ->
@@ -437,7 +445,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {
         monitor.saw(operation.key, cell);
-        if (cell instanceof Cell.Tombstone) {
+        if (cell instanceof Cell.Tombstone && !monitor.isPlanted(cell.version())) {
             deletes.saw(operation.key, cell.version());
         }
         if (cell instanceof Cell.Live live) {
@@ -462,7 +470,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         long late = monitor.timestampChecker().nowMillis() - cell.deadSinceMillis();
         InvariantViolation.check(
                 !knowsTheTime
-                        || PlanQueries.manyClocksAreWrong(cluster.plan)
+                        || PlanQueries.manyClocksAreWrong(monitor.plan())
                         || (gone ? late >= -CLOCK_ERROR_MILLIS : late <= CLOCK_ERROR_MILLIS),
                 "I2",
                 () ->
@@ -475,7 +483,10 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** I2 and I9: the cell is what a put wrote to this key. */
     void wasWritten(Key key, Cell.Live cell) {
-        RecordedOperation source = operations.get(RecordedOperation.idOf(cell));
+        if (monitor.isPlanted(cell.version())) {
+            return;
+        }
+        RecordedOperation source = monitor.putOf(key, cell);
         InvariantViolation.check(
                 source != null
                         && source.key.equals(key)
@@ -484,7 +495,9 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                 "I2",
                 () -> cell + " of " + key + " was never written");
         InvariantViolation.check(
-                !source.rejected(), "I9", () -> cell + " of " + key + " was rejected: " + source);
+                source == null || !source.rejected(),
+                "I9",
+                () -> cell + " of " + key + " was rejected: " + source);
     }
 
     private static boolean fromPrimary(ReadOutcome outcome) {

@@ -9,11 +9,13 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,29 +31,33 @@ import java.util.stream.Stream;
 public final class ErasedValueChecker {
 
     private final SimCluster cluster;
+    private final Supplier<SimulationPlan> plan;
     private final VersionContentChecker versions;
-    private final boolean applies;
     private final Map<Key, Version> owed = new TreeMap<>();
     private final List<SimDisk> movedAway = new ArrayList<>();
     private long destroyedNanos = -1;
 
-    ErasedValueChecker(SimCluster cluster, VersionContentChecker versions) {
+    ErasedValueChecker(
+            SimCluster cluster, Supplier<SimulationPlan> plan, VersionContentChecker versions) {
         this.cluster = cluster;
+        this.plan = plan;
         this.versions = versions;
-        this.applies =
-                cluster.spec.sync() instanceof SyncMode.Always
-                        && Stream.of(
-                                        FaultKind.BIT_FLIP,
-                                        FaultKind.UNREADABLE_SECTOR,
-                                        FaultKind.LOST_FILE,
-                                        FaultKind.MISPLACED_BLOCK,
-                                        FaultKind.MISDIRECTED_WRITE,
-                                        FaultKind.READ_ERROR)
-                                .noneMatch(kind -> PlanQueries.has(cluster.plan, kind));
+    }
+
+    private boolean applies() {
+        return cluster.spec.sync() instanceof SyncMode.Always
+                && Stream.of(
+                                FaultKind.BIT_FLIP,
+                                FaultKind.UNREADABLE_SECTOR,
+                                FaultKind.LOST_FILE,
+                                FaultKind.MISPLACED_BLOCK,
+                                FaultKind.MISDIRECTED_WRITE,
+                                FaultKind.READ_ERROR)
+                        .noneMatch(kind -> PlanQueries.has(plan.get(), kind));
     }
 
     void acknowledged(RecordedOperation write) {
-        if (!applies) {
+        if (!applies()) {
             return;
         }
         Version version = write.version();
@@ -67,7 +73,7 @@ public final class ErasedValueChecker {
 
     /** The disk of a node is about to be destroyed. */
     void destroyed(SimNode node) {
-        if (applies) {
+        if (applies()) {
             check();
             Map<Key, Cell> left = readWithout(node);
             owed.entrySet().removeIf(write -> !has(left, write.getKey(), write.getValue()));
@@ -76,7 +82,10 @@ public final class ErasedValueChecker {
     }
 
     void check() {
-        Map<Key, Cell> found = owed.isEmpty() ? Map.of() : readWithout(null);
+        if (owed.isEmpty() || !applies()) {
+            return;
+        }
+        Map<Key, Cell> found = readWithout(null);
         owed.forEach((key, version) ->
                 InvariantViolation.check(
                         has(found, key, version) || versions.isDeadSince(key, version, 0),

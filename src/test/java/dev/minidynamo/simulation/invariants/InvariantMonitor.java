@@ -11,15 +11,19 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Passes on what happens in a simulated cluster to the checks, which ask each other through it.
@@ -27,7 +31,7 @@ import java.util.List;
  * <p>It checks one promise itself. P9: a full disk neither ends a node nor keeps it from starting,
  * and hints that filled the disk leave it.
  */
-public final class InvariantMonitor implements SimClusterListener {
+public sealed class InvariantMonitor implements SimClusterListener permits StoryMonitor {
 
     private static final long START_NANOS = 5_000_000_000L;
 
@@ -44,7 +48,8 @@ public final class InvariantMonitor implements SimClusterListener {
     private final ListChecker lists;
     private final DeadlineChecker deadlines;
     private final ErasedValueChecker erasedValues;
-    private final boolean mayBeMisled;
+    private SimulationPlan plan;
+    private boolean mayBeMisled;
 
     /** Whether a healthy node has believed a fork. Only I14 then says what must be left. */
     private boolean misled;
@@ -54,18 +59,63 @@ public final class InvariantMonitor implements SimClusterListener {
 
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
+        this.plan = cluster.plan;
         this.versions = new VersionContentChecker(cluster);
         this.durability = new DurabilityChecker(cluster, this);
         this.stores = new StoreHistoryChecker(cluster, this, durability);
         this.history = new ClientHistoryChecker(cluster, this);
         this.lostWrites = new LostWriteChecker(cluster, this);
         this.heldByAll = new CommonVersionTracker(cluster, this);
-        this.timestampChecker = new TimestampChecker(cluster);
-        this.snapshots = new SnapshotWitnessTracker(cluster, stores);
+        this.timestampChecker = new TimestampChecker(cluster, this::plan);
+        this.snapshots = new SnapshotWitnessTracker(cluster, this::plan, stores);
         this.lists = new ListChecker(cluster, this);
         this.deadlines = new DeadlineChecker(cluster);
-        this.erasedValues = new ErasedValueChecker(cluster, versions);
-        this.mayBeMisled = PlanQueries.mayMislead(cluster.plan);
+        this.erasedValues = new ErasedValueChecker(cluster, this::plan, versions);
+        this.mayBeMisled = PlanQueries.mayMislead(plan);
+        cluster.keys.forEach(this::follow);
+    }
+
+    /** Prepares the checks for one of the cluster's keys. */
+    final void follow(Key key) {
+        versions.follow(key);
+        stores.follow(key);
+        lostWrites.follow(key);
+        history.deletes().follow(key);
+    }
+
+    /** Returns the plan, whose faults decide which exceptions of the promises apply. */
+    final SimulationPlan plan() {
+        return plan;
+    }
+
+    /** Adds a step that is about to happen, in a run whose steps are not known in advance. */
+    public final void addToPlan(PlanStep step) {
+        plan =
+                new SimulationPlan(
+                        plan.seed(),
+                        plan.spec(),
+                        Stream.concat(plan.steps().stream(), Stream.of(step)).toList());
+        mayBeMisled = PlanQueries.mayMislead(plan);
+    }
+
+    /** Returns the put that wrote a cell, or null. */
+    RecordedOperation putOf(Key key, Cell.Live cell) {
+        return history.operation(RecordedOperation.idOf(cell));
+    }
+
+    /** Whether no two puts have the same value. */
+    boolean valuesAreUnique() {
+        return true;
+    }
+
+    /** Whether a test has put this version into a store, without a client. */
+    boolean isPlanted(Version version) {
+        return false;
+    }
+
+    /** Returns the age below which a node must not remove a dead entry. */
+    long leastAgeMillis(SimNode node) {
+        return SimNodeOptions.GRACE_MILLIS;
     }
 
     public ErasedValueChecker erasedValues() {
@@ -227,7 +277,7 @@ public final class InvariantMonitor implements SimClusterListener {
     @Override
     public void shouldBeReady(SimNode node) {
         InvariantViolation.check(
-                PlanQueries.has(cluster.plan, FaultKind.SLOW_DISK)
+                PlanQueries.has(plan, FaultKind.SLOW_DISK)
                         || isLost(node)
                         || SimNodeTools.startingNanos(node) < START_NANOS,
                 "P9",
@@ -249,7 +299,7 @@ public final class InvariantMonitor implements SimClusterListener {
         Horizon horizon = assembled.store().horizon().own();
         forkIsDisguised |=
                 isLost(node)
-                        && PlanQueries.has(cluster.plan, FaultKind.FORKED_FOLDER, node)
+                        && PlanQueries.has(plan, FaultKind.FORKED_FOLDER, node)
                         && horizon.consented() > Math.max(0, horizon.removed());
         stores.opened(node, assembled);
         unsynced().opened(node, assembled);
@@ -298,7 +348,7 @@ public final class InvariantMonitor implements SimClusterListener {
         if (request instanceof Request.Write write) {
             saw(write.key(), write.cell());
             if (write.cell() instanceof Cell.Live live) {
-                history.sawPut(live);
+                history.sawPut(write.key(), live);
             }
         }
         if (request instanceof Request.ReapTombstones reap) {

@@ -1,11 +1,14 @@
 package dev.minidynamo.simulation.invariants;
 
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A promise that a simulation found broken. */
 public final class InvariantViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
+
+    private static final ScopedValue<Set<String>> EXCUSED = ScopedValue.newInstance();
 
     private final String invariant;
     private final long millis;
@@ -34,9 +37,18 @@ public final class InvariantViolation extends RuntimeException {
         return invariant;
     }
 
+    /** Runs code during which the given invariants may be broken. */
+    public static void excusing(Set<String> invariants, Runnable code) {
+        ScopedValue.where(EXCUSED, invariants).run(code);
+    }
+
+    static boolean isExcused(String invariant) {
+        return EXCUSED.orElse(Set.of()).contains(invariant);
+    }
+
     /** Throws unless the promise holds; {@code what} is asked only then. */
     public static void check(boolean holds, String invariant, Supplier<String> what) {
-        if (!holds) {
+        if (!holds && !isExcused(invariant)) {
             throw new InvariantViolation(invariant, what.get());
         }
     }

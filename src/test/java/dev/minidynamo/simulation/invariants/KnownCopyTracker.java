@@ -24,13 +24,14 @@ final class KnownCopyTracker {
         this.cluster = cluster;
         this.unsynced = unsynced;
         this.n = PlanQueries.highestN(cluster.plan);
-        for (Key key : cluster.keys) {
-            List<TreeMap<Version, Long>> byCopies = new ArrayList<>();
-            for (int copies = 0; copies <= n; copies++) {
-                byCopies.add(new TreeMap<>());
-            }
-            known.put(key, byCopies);
+    }
+
+    void follow(Key key) {
+        List<TreeMap<Version, Long>> byCopies = new ArrayList<>();
+        for (int copies = 0; copies <= n; copies++) {
+            byCopies.add(new TreeMap<>());
         }
+        known.put(key, byCopies);
     }
 
     /** So many replicas hold this version, or a newer one. */

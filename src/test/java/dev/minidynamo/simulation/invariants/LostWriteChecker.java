@@ -61,6 +61,10 @@ public final class LostWriteChecker {
         this.acknowledged = new KnownCopyTracker(cluster, monitor.unsynced());
     }
 
+    void follow(Key key) {
+        acknowledged.follow(key);
+    }
+
     // ---- what happens
 
     /** A write was acknowledged with this w. */
@@ -94,7 +98,7 @@ public final class LostWriteChecker {
     }
 
     void restored(SimNode node) {
-        restoring.set(node.index, PlanQueries.lostFolders(cluster.plan) == cluster.nodes.size());
+        restoring.set(node.index, PlanQueries.lostFolders(monitor.plan()) == cluster.nodes.size());
     }
 
     void opened(SimNode node, Node running) {

@@ -65,11 +65,11 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     WriteOutcome written;
     ReadOutcome read;
 
-    RecordedOperation(PlanStep.Request request, Key key, long invokedNanos) {
+    RecordedOperation(PlanStep.Request request, Key key, byte[] value, long invokedNanos) {
         this.request = request;
         this.key = key;
         this.invokedNanos = invokedNanos;
-        this.value = request.value();
+        this.value = value;
     }
 
     static int idOf(Cell.Live cell) {

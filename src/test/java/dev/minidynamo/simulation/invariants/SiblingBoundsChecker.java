@@ -14,9 +14,9 @@ import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * S5: after each event, the stored copies of keys that keep siblings are within their bounds.
@@ -31,20 +31,18 @@ public final class SiblingBoundsChecker implements SimClusterListener {
     private final SiblingLimits limits;
     private final int owners;
     private final int nodes;
-    private final Map<Integer, List<Key>> byLeaf;
+    private final Map<Integer, List<Key>> byLeaf = new HashMap<>();
     private final List<Stored> unchecked = new ArrayList<>();
 
     public SiblingBoundsChecker(SimCluster cluster, List<Key> keys) {
         this.limits = SimNodeOptions.siblingLimits(cluster.spec);
         this.owners = PlanQueries.highestN(cluster.plan);
         this.nodes = cluster.spec.nodes();
-        this.byLeaf =
-                keys.stream()
-                        .collect(
-                                Collectors.groupingBy(key ->
-                                        (int)
-                                                (key.token()
-                                                        >>> (Long.SIZE - MerkleTree.LEAF_BITS))));
+        keys.forEach(this::follow);
+    }
+
+    void follow(Key key) {
+        byLeaf.computeIfAbsent(MerkleTree.leafOf(key.token()), _ -> new ArrayList<>()).add(key);
     }
 
     /** Takes each cell while it is still in memory, because a read of the disk may meet a fault. */

@@ -9,11 +9,13 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Finds the nodes that start from a snapshot of their disk when all peers have ended since it was
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 final class SnapshotWitnessTracker {
 
     private final SimCluster cluster;
+    private final Supplier<SimulationPlan> plan;
     private final StoreHistoryChecker stores;
 
     /** For each restored node that has not started yet, the peers that have run ever since. */
@@ -31,13 +34,15 @@ final class SnapshotWitnessTracker {
     private final Map<Integer, Map<Key, Version>> heldBefore = new TreeMap<>();
     private final BitSet startedWithoutWitness = new BitSet();
 
-    SnapshotWitnessTracker(SimCluster cluster, StoreHistoryChecker stores) {
+    SnapshotWitnessTracker(
+            SimCluster cluster, Supplier<SimulationPlan> plan, StoreHistoryChecker stores) {
         this.cluster = cluster;
+        this.plan = plan;
         this.stores = stores;
     }
 
     void restored(SimNode node) {
-        if (PlanQueries.restoresSnapshot(cluster.plan, node)) {
+        if (PlanQueries.restoresSnapshot(plan.get(), node)) {
             BitSet running = new BitSet();
             cluster.nodes.forEach(peer -> running.set(peer.index, peer.node() != null));
             witnesses.put(node.index, running);

@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
@@ -8,11 +9,11 @@ import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,6 +51,7 @@ final class StoreHistoryChecker {
     /** The ring on which the last removal of each key's tombstone was ordered. */
     private final Map<Key, Integer> removalRings = new TreeMap<>();
 
+    private final Map<Integer, List<Key>> keysByLeaf = new HashMap<>();
     private final BitSet destroyed = new BitSet();
     private final List<Change> changes = new ArrayList<>();
 
@@ -82,6 +84,10 @@ final class StoreHistoryChecker {
 
     boolean anyDestroyed() {
         return !destroyed.isEmpty();
+    }
+
+    void follow(Key key) {
+        keysByLeaf.computeIfAbsent(MerkleTree.leafOf(key.token()), _ -> new ArrayList<>()).add(key);
     }
 
     // ---- what happens
@@ -140,10 +146,8 @@ final class StoreHistoryChecker {
             if (node == null) {
                 continue;
             }
-            for (Key key : cluster.keys) {
-                if (key.token() >>> 48 == change.leaf) {
-                    inspect(change.node, node, key);
-                }
+            for (Key key : keysByLeaf.getOrDefault(change.leaf, List.of())) {
+                inspect(change.node, node, key);
             }
         }
     }
@@ -195,7 +199,7 @@ final class StoreHistoryChecker {
                     "I7",
                     () -> node.id + " held " + before + " of " + key + ", now " + version);
         }
-        if (meta.tombstone()) {
+        if (meta.tombstone() && !monitor.isPlanted(version)) {
             monitor.history().deletes().saw(key, version);
         }
         highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
@@ -232,8 +236,8 @@ final class StoreHistoryChecker {
                                 + everywhere);
         long age = monitor.timestampChecker().nowMillis() - before.deadSinceMillis;
         InvariantViolation.check(
-                age + REAP_SLACK_MILLIS >= SimNodeOptions.GRACE_MILLIS
-                        || PlanQueries.manyClocksAreWrong(cluster.plan),
+                age + REAP_SLACK_MILLIS >= monitor.leastAgeMillis(node)
+                        || PlanQueries.manyClocksAreWrong(monitor.plan()),
                 "I7",
                 () -> node.id + " reaped " + before + " of " + key + " after " + age + " ms");
     }

@@ -11,7 +11,6 @@ import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What the clients of strict requests were told, put to {@link LinearizabilityChecker}.
@@ -33,12 +32,10 @@ public final class StrictHistoryChecker {
     private record Answer(RecordedOperation operation, List<Version> forgotten) {}
 
     private final InvariantMonitor monitor;
-    private final Map<Integer, RecordedOperation> operations;
     private final List<Answer> answers = new ArrayList<>();
 
-    StrictHistoryChecker(InvariantMonitor monitor, Map<Integer, RecordedOperation> operations) {
+    StrictHistoryChecker(InvariantMonitor monitor) {
         this.monitor = monitor;
-        this.operations = operations;
     }
 
     /** A strict request has written, or has found out what there is. */
@@ -55,7 +52,7 @@ public final class StrictHistoryChecker {
     public void check() {
         LinearizabilityChecker oneCopy = new LinearizabilityChecker();
         answers.forEach(answer -> add(oneCopy, answer));
-        if (!oneCopy.contradictions().isEmpty()) {
+        if (!oneCopy.contradictions().isEmpty() && !InvariantViolation.isExcused("I6")) {
             LinearizabilityChecker.Contradiction first = oneCopy.contradictions().getFirst();
             long nanos = ((RecordedOperation) first.answered()).endedNanos;
             throw new InvariantViolation("I6", first.toString(), nanos / 1_000_000 + 1);
@@ -77,8 +74,9 @@ public final class StrictHistoryChecker {
             RecordedOperation write =
                     operation.acknowledged() ? operation : writeOf(operation.key, version);
             if (write != null) {
-                boolean put = write.request.verb() == PlanStep.Verb.PUT;
-                oneCopy.ended(operation.key, operation, put ? write : version, write);
+                boolean unique =
+                        write.request.verb() == PlanStep.Verb.PUT && monitor.valuesAreUnique();
+                oneCopy.ended(operation.key, operation, unique ? write : version, write);
                 return;
             }
         }
@@ -93,7 +91,7 @@ public final class StrictHistoryChecker {
                             ? monitor.history().deletes().of(key, version)
                             : null;
             case Siblings _ -> null;
-            case Cell.Live live -> operations.get(RecordedOperation.idOf(live));
+            case Cell.Live live -> monitor.putOf(key, live);
             case Cell.Tombstone tombstone -> monitor.history().deletes().of(key, version);
         };
     }

@@ -8,6 +8,9 @@ import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+
+import java.util.function.Supplier;
 
 /** The times that versions bear. P8: while most clocks are right, none is from the future. */
 final class TimestampChecker {
@@ -16,6 +19,7 @@ final class TimestampChecker {
     private static final long DRIFT_MILLIS = 4_000;
 
     private final SimCluster cluster;
+    private final Supplier<SimulationPlan> plan;
     private final long[] last;
 
     /** The highest time on the hybrid clock of a node that knew at most half of the clocks. */
@@ -27,8 +31,9 @@ final class TimestampChecker {
      */
     private boolean anyTrustedItself;
 
-    TimestampChecker(SimCluster cluster) {
+    TimestampChecker(SimCluster cluster, Supplier<SimulationPlan> plan) {
         this.cluster = cluster;
+        this.plan = plan;
         this.last = new long[cluster.spec.nodes()];
     }
 
@@ -78,7 +83,7 @@ final class TimestampChecker {
         InvariantViolation.check(
                 ahead <= DRIFT_MILLIS
                         || anyTrustedItself
-                        || PlanQueries.manyClocksAreWrong(cluster.plan),
+                        || PlanQueries.manyClocksAreWrong(plan.get()),
                 "P8",
                 () -> node.id + " took " + version + " of " + key + ", " + ahead + " ms ahead");
     }

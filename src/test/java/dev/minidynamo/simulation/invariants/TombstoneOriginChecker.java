@@ -28,11 +28,11 @@ final class TombstoneOriginChecker {
 
     TombstoneOriginChecker(SimCluster cluster) {
         this.cluster = cluster;
+    }
 
-        for (Key key : cluster.keys) {
-            asked.put(key, new ArrayList<>());
-            seen.put(key, new TreeSet<>());
-        }
+    void follow(Key key) {
+        asked.put(key, new ArrayList<>());
+        seen.put(key, new TreeSet<>());
     }
 
     /** A client asks for a delete. */

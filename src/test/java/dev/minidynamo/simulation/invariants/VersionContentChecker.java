@@ -29,10 +29,11 @@ final class VersionContentChecker {
 
     VersionContentChecker(SimCluster cluster) {
         this.cluster = cluster;
-        for (Key key : cluster.keys) {
-            contents.put(key, new TreeMap<>());
-            cells.put(key, new TreeMap<>());
-        }
+    }
+
+    void follow(Key key) {
+        contents.put(key, new TreeMap<>());
+        cells.put(key, new TreeMap<>());
     }
 
     /** Every tombstone that was seen of a key, in the order of their versions. */

@@ -1,0 +1,141 @@
+package dev.minidynamo.simulation.story;
+
+import dev.minidynamo.simulation.invariants.StoryMonitor;
+import dev.minidynamo.store.coordinator.BatchLine;
+import dev.minidynamo.store.coordinator.BatchListener;
+import dev.minidynamo.store.coordinator.BatchOperation;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Sends requests to one node without waiting for their answers, which the invariants check. */
+public final class StoryClient {
+
+    private final Story story;
+    private final StoryMonitor monitor;
+    private final SimNode machine;
+
+    StoryClient(Story story, StoryMonitor monitor, SimNode machine) {
+        this.story = story;
+        this.monitor = monitor;
+        this.machine = machine;
+    }
+
+    public PendingAnswer<WriteOutcome> put(Key key, ValueToWrite value, OperationOptions options) {
+        return pending(done -> put(key, value, options, done));
+    }
+
+    public void put(
+            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
+        send(node ->
+                node.put(
+                        key,
+                        value,
+                        options,
+                        monitor.beginWrite(machine, key, value, options, 0).andThen(done)));
+    }
+
+    public PendingAnswer<WriteOutcome> delete(Key key, OperationOptions options) {
+        return pending(done -> delete(key, options, done));
+    }
+
+    public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
+        send(node ->
+                node.delete(
+                        key,
+                        options,
+                        monitor.beginWrite(machine, key, null, options, 0).andThen(done)));
+    }
+
+    public PendingAnswer<ReadOutcome> get(Key key, OperationOptions options) {
+        return pending(done -> get(key, options, done));
+    }
+
+    public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
+        send(node ->
+                node.get(key, options, monitor.beginRead(machine, key, options, 0).andThen(done)));
+    }
+
+    public PendingAnswer<ListOutcome> list(Request.Scan page, OperationOptions options) {
+        return list(page, /* withValues= */ false, options);
+    }
+
+    public PendingAnswer<ListOutcome> list(
+            Request.Scan page, boolean withValues, OperationOptions options) {
+        return pending(done -> send(node -> node.list(page, withValues, options, done)));
+    }
+
+    public void batch(List<BatchLine> lines, BatchListener listener) {
+        send(node -> node.batch(lines, new CheckedBatch(lines, listener)));
+    }
+
+    private void send(Consumer<QuorumCoordinator> request) {
+        story.runAt(machine.index, node -> request.accept(node.coordinator()));
+    }
+
+    private static <T> PendingAnswer<T> pending(Consumer<Consumer<T>> request) {
+        PendingAnswer<T> answer = new PendingAnswer<>();
+        request.accept(answer);
+        return answer;
+    }
+
+    /** Records each line of a batch like a single request. */
+    private final class CheckedBatch implements BatchListener {
+        private final Map<Integer, Consumer<WriteOutcome>> writes = new HashMap<>();
+        private final Map<Integer, Consumer<ReadOutcome>> reads = new HashMap<>();
+        private final BatchListener listener;
+
+        CheckedBatch(List<BatchLine> lines, BatchListener listener) {
+            this.listener = listener;
+            for (int i = 0; i < lines.size(); i++) {
+                BatchLine line = lines.get(i);
+                long queuedMillis = BatchOperation.MAX_MILLIS + line.options().timeoutMillis();
+                if (line instanceof BatchLine.Read) {
+                    reads.put(
+                            i,
+                            monitor.beginRead(machine, line.key(), line.options(), queuedMillis));
+                } else {
+                    ValueToWrite value =
+                            line instanceof BatchLine.Store store ? store.value() : null;
+                    writes.put(
+                            i,
+                            monitor.beginWrite(
+                                    machine, line.key(), value, line.options(), queuedMillis));
+                }
+            }
+        }
+
+        @Override
+        public void onWritten(int index, WriteOutcome outcome) {
+            writes.get(index).accept(outcome);
+            listener.onWritten(index, outcome);
+        }
+
+        @Override
+        public void onRead(int index, ReadOutcome outcome) {
+            reads.get(index).accept(outcome);
+            listener.onRead(index, outcome);
+        }
+
+        @Override
+        public void onSkipped(int index, Skip reason) {
+            listener.onSkipped(index, reason);
+        }
+
+        @Override
+        public void onEnd() {
+            listener.onEnd();
+        }
+    }
+}

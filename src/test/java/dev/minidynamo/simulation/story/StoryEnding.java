@@ -1,0 +1,33 @@
+package dev.minidynamo.simulation.story;
+
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Ends the stories of each test, so that no test can forget their last checks. JUnit finds this
+ * extension in {@code META-INF/services}.
+ */
+public final class StoryEnding implements AfterEachCallback {
+
+    private static final ThreadLocal<List<Story>> OPEN = ThreadLocal.withInitial(ArrayList::new);
+
+    static void add(Story story) {
+        OPEN.get().add(story);
+    }
+
+    static void remove(Story story) {
+        OPEN.get().remove(story);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        List<Story> stories = OPEN.get();
+        OPEN.remove();
+        if (context.getExecutionException().isEmpty()) {
+            stories.forEach(Story::end);
+        }
+    }
+}

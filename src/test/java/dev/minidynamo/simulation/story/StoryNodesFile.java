@@ -1,0 +1,32 @@
+package dev.minidynamo.simulation.story;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+
+import java.util.List;
+
+/** A {@code nodes.json} that a story gives to some of its nodes. */
+public record StoryNodesFile(List<Integer> members, int n, int r, int w) {
+
+    public StoryNodesFile n(int copies) {
+        return new StoryNodesFile(members, copies, r, w);
+    }
+
+    public StoryNodesFile r(int answers) {
+        return new StoryNodesFile(members, n, answers, w);
+    }
+
+    public StoryNodesFile w(int acknowledgements) {
+        return new StoryNodesFile(members, n, r, acknowledgements);
+    }
+
+    ClusterConfig config(SimClusterSpec spec) {
+        return new ClusterConfig(
+                spec.config().cluster(),
+                members.stream().sorted().map(SimClusterSpec::member).toList(),
+                spec.vnodes(),
+                n,
+                r,
+                w);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.minidynamo.simulation.story;
+
+import dev.minidynamo.store.coordinator.WriteOutcome;
+
+import org.assertj.core.api.AbstractObjectAssert;
+
+/** Assertions on the answer to a put or delete. */
+public final class WriteOutcomeAssert
+        extends AbstractObjectAssert<WriteOutcomeAssert, WriteOutcome> {
+
+    WriteOutcomeAssert(WriteOutcome outcome) {
+        super(outcome, WriteOutcomeAssert.class);
+    }
+
+    public void isWritten() {
+        isInstanceOf(WriteOutcome.Written.class);
+    }
+
+    public void isRejected() {
+        isInstanceOf(WriteOutcome.Rejected.class);
+    }
+
+    public void isIndeterminate() {
+        isInstanceOf(WriteOutcome.Indeterminate.class);
+    }
+}
