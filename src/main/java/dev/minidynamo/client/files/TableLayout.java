@@ -22,10 +22,11 @@ import java.util.stream.Stream;
 /**
  * The separator and the header of a table.
  *
- * <p>If a table is regular and its first row names the key, that row is the header. For other
- * files, the shape of the first rows says which of them can be the header: the first row of the
- * table, or one beside it. The columns of the key only choose among these. If they are somewhere
- * else, or the choice is doubtful, the user is asked.
+ * <p>If a table is regular and its first row names the key, that row is the header, unless it is a
+ * title or a remark above another row that names the key. For other files, the shape of the first
+ * rows says which of them can be the header: the first row of the table, or one beside it. The
+ * columns of the key only choose among these. If they are somewhere else, or the choice is
+ * doubtful, the user is asked.
  */
 final class TableLayout implements RecordLayout {
 
@@ -230,6 +231,7 @@ final class TableLayout implements RecordLayout {
                 regular.stream()
                         .filter(one -> one.sample.isGrid())
                         .map(this::belowPaddedTitle)
+                        .map(this::belowRemarks)
                         .toList();
         if (!grids.isEmpty()) {
             return grids;
@@ -251,6 +253,20 @@ final class TableLayout implements RecordLayout {
         return first.sample.rows().getFirst().isFull()
                 ? first
                 : withKey(first.sample, false).findFirst().orElse(first);
+    }
+
+    /** The remark "# sorted by shelf, id" is no header if the row "id,name" follows it. */
+    private Reading belowRemarks(Reading first) {
+        TableSample sample = first.sample;
+        return sample.from(first.line()).rows().stream()
+                .dropWhile(row -> row.isRemark(row.cells().size()))
+                .findFirst()
+                .filter(row ->
+                        row.stripped().containsAll(options.keyFields())
+                                || !sample.looksLikeData(row))
+                .map(row -> new Reading(sample, row))
+                .filter(next -> RecordSource.hasKey(next.names(), options))
+                .orElse(first);
     }
 
     private Stream<Reading> withKey(TableSample sample, boolean oneColumn) {

@@ -46,6 +46,12 @@ final class TableRecords implements RecordReader {
     private final LineLedger ledger;
 
     /**
+     * The number of cells in a complete row. Columns without a name at the end of the header count
+     * only once a row has had them.
+     */
+    private int expectedCells;
+
+    /**
      * @param rows begins with the header, if there is one
      * @param expectsRemarks whether a row with the right number of cells can be a remark
      */
@@ -67,6 +73,7 @@ final class TableRecords implements RecordReader {
         this.expectsRemarks = expectsRemarks;
         this.options = options;
         this.ledger = ledger;
+        this.expectedCells = header.isEmpty() ? names.size() : Row.lengthOf(header);
     }
 
     @Override
@@ -89,6 +96,7 @@ final class TableRecords implements RecordReader {
                 requireMeantQuotes(row);
                 ledger.add(Reason.CONTINUED, row.line() + 1, row.lines() - 1);
                 String flaw = flawOf(row);
+                expectedCells = Math.clamp(row.cells().size(), expectedCells, names.size());
                 return flaw == null ? record(row) : Item.withFlaw(flaw);
             }
         }
@@ -223,11 +231,11 @@ final class TableRecords implements RecordReader {
             return "the row has %d cells, and the header has %d. A cell that contains %s needs quotes."
                     .formatted(row.cells().size(), names.size(), sample.separatorName());
         }
-        if (row.cells().size() < names.size()
+        if (row.cells().size() < expectedCells
                 && text.endsWithin(row.line() + row.lines() - 1)
                 && !ledger.has(Reason.FILLED_UP)) {
             return "the file ends within a row, after %d of %d cells. It may have been cut off."
-                    .formatted(row.cells().size(), names.size());
+                    .formatted(row.cells().size(), expectedCells);
         }
         return null;
     }

@@ -51,6 +51,10 @@ final class TableRows {
 
         /** Returns the number of cells up to the last one that is not blank. */
         int length() {
+            return lengthOf(cells);
+        }
+
+        static int lengthOf(List<String> cells) {
             int length = cells.size();
             while (length > 0 && cells.get(length - 1).isBlank()) {
                 length--;

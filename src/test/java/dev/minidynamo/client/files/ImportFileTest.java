@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -187,6 +188,29 @@ class ImportFileTest {
                         "p/a {\"column 1\":\"0\",\"code\":\"a\",\"x\":\"1\\r\\n2\",\"x 4\":\"3\"}");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# sorted by shelf, id\nid,name\n1,Hammer\n2,Saw\n",
+                "# sorted by shelf; id\n# then; name\nid;name\n1;Hammer\n2;Saw\n",
+                "id,name,\n1,Hammer\n2,Saw",
+                "id,name,,\n1,Hammer,\n2,Saw,"
+            })
+    void aRemarkMayNameTheKeyAndAHeaderMayEndWithSeparators(String table) throws IOException {
+        assertThat(read(table, key("id")))
+                .containsExactly(
+                        "p/1 {\"id\":\"1\",\"name\":\"Hammer\"}",
+                        "p/2 {\"id\":\"2\",\"name\":\"Saw\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5,ID\n6,FR\n", "5,FR\n6,ID\n"})
+    void aHeaderThatResemblesARemarkStaysAboveData(String rows) throws IOException {
+        assertThat(read("# of staff,id\n" + rows, key("id")))
+                .map(line -> line.split(" ")[0])
+                .containsExactlyInAnyOrder("p/ID", "p/FR");
+    }
+
     /** Returns the options in which each answer differs from {@code key("id")}. */
     private static String answers(Throwable error) {
         return ImportQuestion.answersOf(error).stream()
@@ -255,6 +279,8 @@ class ImportFileTest {
                         "{\"id\":\"parks\",\"features\":[{\"properties\":{\"id\":1}}]}",
                         "a layer of GeoJSON",
                         "array=[.] or array=[features] key=[properties.id]"),
+                arguments("id,b,\n1,2,\n2,3", "the file ends within a row", skip),
+                arguments("id,b,\n1,2\n2", "the file ends within a row", skip),
                 arguments("id,b,c\n1,2,3\n2,3", "the file ends within a row", skip),
                 arguments(
                         "id,b\n1,\"2\n2,3\n",
