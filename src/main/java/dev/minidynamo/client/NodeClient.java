@@ -212,16 +212,17 @@ public final class NodeClient implements ClientRuntime {
         return new Response(answer.statusCode(), answer.body(), answer.headers());
     }
 
+    /** Java's client would send a letter such as "é" as a question mark, so it is refused. */
     private static void header(HttpRequest.Builder request, String name, String value) {
-        try {
-            if (!value.isBlank()) {
-                request.header(name, value);
-            }
-        } catch (IllegalArgumentException e) {
+        if (value.isBlank()) {
+            return;
+        }
+        if (!value.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
             throw new ClientException(
                     ClientException.Kind.INVALID,
                     "the given value is not valid in the header " + name + "; use printable ASCII");
         }
+        request.header(name, value);
     }
 
     public <T> T getJson(String address, String path, Class<T> type, Duration timeout)

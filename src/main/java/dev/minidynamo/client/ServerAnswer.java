@@ -2,6 +2,7 @@ package dev.minidynamo.client;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyHeaders;
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.api.ValueTextDecoder;
@@ -119,7 +120,10 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
-        return ClientException.ofRefusal(server.name(), status(), reason());
+        boolean limitCanRise =
+                json().path("maxValueBytes").asInt(Integer.MAX_VALUE) < KeyLimits.MAX_VALUE_BYTES;
+        String advice = limitCanRise ? ". To raise it, set max-value-bytes on every node" : "";
+        return ClientException.ofRefusal(server.name(), status(), reason() + advice);
     }
 
     private String reason() {

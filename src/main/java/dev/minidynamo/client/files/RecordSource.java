@@ -102,7 +102,7 @@ final class RecordSource implements KeySource {
             throw new InvalidInputException(
                     "the record is larger than the largest value, which has "
                             + maxValueBytes
-                            + " bytes.");
+                            + " bytes (the setting max-value-bytes).");
         }
         StringJoiner key = new StringJoiner("/", options.text(ImportOption.PREFIX), "");
         if (record.name() != null) {

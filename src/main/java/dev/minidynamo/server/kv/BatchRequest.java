@@ -120,7 +120,7 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
             if (value.bytes().length > maxValueBytes) {
                 throw new ProblemException(
                         413,
-                        "the value has %d bytes; the limit is %d"
+                        "the value has %d bytes; the limit is %d (the setting max-value-bytes)"
                                 .formatted(value.bytes().length, maxValueBytes));
             }
             return value;

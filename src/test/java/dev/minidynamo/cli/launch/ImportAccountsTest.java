@@ -3,6 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.store.model.Cell;
 
@@ -173,6 +174,19 @@ class ImportAccountsTest extends CommandLineFixture {
         assertThat(runAnew(Stream.concat(words.stream(), Stream.of("--skip-invalid")).toList()))
                 .isZero();
         assertThat(stored()).hasSize(11);
+    }
+
+    @Test
+    void theRefusalOfALargeValueNamesTheSetting() throws IOException {
+        for (int bytes : List.of(2 << 20, KeyLimits.MAX_VALUE_BYTES)) {
+            String value = "x".repeat(bytes);
+            assertThat(runAnew(command("{\"key\":\"k\",\"value\":\"" + value + "\"}\n")))
+                    .isEqualTo(2);
+            assertThat(err.toString()).containsOnlyOnce("max-value-bytes");
+        }
+        assertThat(runAnew(List.of("put", "--url=" + node.port(), "k", "x".repeat((1 << 20) + 1))))
+                .isEqualTo(2);
+        assertThat(err.toString()).containsOnlyOnce("max-value-bytes");
     }
 
     @Test
