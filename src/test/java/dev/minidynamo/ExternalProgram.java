@@ -54,6 +54,7 @@ public enum ExternalProgram {
     STRACE("strace (apt install strace)", List.of("strace"), List.of()),
     REDIS("Redis (apt install redis-server)", List.of("redis-server"), List.of()),
     ETCD("etcd (apt install etcd-server)", List.of("etcd"), List.of()),
+    POWERSHELL("PowerShell (the package powershell of conda-forge)", List.of("pwsh"), List.of()),
     SHELL("a Unix shell (on Windows, build in WSL)", List.of(), List.of("/bin/sh"));
 
     private static final Set<String> MISSING = new ConcurrentSkipListSet<>();

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.client.files.ImportOption;
 import dev.minidynamo.client.files.ImportOptions;
 import dev.minidynamo.client.files.ImportQuestion;
+import dev.minidynamo.server.config.OperatingSystem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -166,6 +167,6 @@ final class ImportFlags {
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w./:@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return OperatingSystem.CURRENT.quoted(word);
     }
 }

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.OperatingSystem;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -19,7 +20,8 @@ import java.util.List;
  * only ASCII; it is usual under cron, under systemd and in many containers.
  *
  * <p>In such a locale, Java replaces each byte of these characters with a question mark, in
- * arguments and in output. Different keys could then become the same key.
+ * arguments and in output. Different keys could then become the same key. For Windows, see {@link
+ * WindowsArguments}.
  */
 final class ArgumentCharsetDecoder {
 
@@ -37,6 +39,12 @@ final class ArgumentCharsetDecoder {
     static String[] typed(String... arguments) {
         Charset locale =
                 Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);
+        if (OperatingSystem.CURRENT == OperatingSystem.WINDOWS && arguments.length > 0) {
+            // The launcher has passed on what it received, so the original is not in this process.
+            boolean relaunched = System.getProperty(LAUNCHER_PID) != null;
+            return WindowsArguments.typed(
+                    relaunched ? null : WindowsArguments.commandLine(), locale, arguments);
+        }
         return typed(commandLine(), locale, arguments);
     }
 
@@ -59,7 +67,7 @@ final class ArgumentCharsetDecoder {
 
     private static String typed(String argument, byte[] raw, Charset locale) {
         if (!marked(new String(raw, locale)).equals(marked(argument))) {
-            if (!marked(argument).contains("??")) {
+            if (!argument.contains("??") && argument.indexOf(REPLACEMENT_CHARACTER) < 0) {
                 return argument; // the user typed a question mark
             }
         } else {
@@ -71,10 +79,13 @@ final class ArgumentCharsetDecoder {
                 }
             }
         }
+        String advice =
+                locale.equals(StandardCharsets.UTF_8)
+                        ? "set the terminal or the script to this encoding"
+                        : "use a UTF-8 locale, such as LC_ALL=C.UTF-8";
         throw new CommandException(
-                ("the argument \"%s\" is not valid in the locale's encoding, %s; use a UTF-8"
-                                + " locale, such as LC_ALL=C.UTF-8.")
-                        .formatted(marked(argument), locale));
+                "the argument \"%s\" is not valid in the locale's encoding, %s; %s."
+                        .formatted(marked(argument), locale, advice));
     }
 
     private static String marked(String text) {

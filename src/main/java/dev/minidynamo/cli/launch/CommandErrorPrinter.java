@@ -2,6 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.OperatingSystem;
 import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.store.storage.ForeignDirectoryException;
 
@@ -28,6 +29,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,8 @@ public final class CommandErrorPrinter
 
     /** The system property that pom.xml sets for {@code spring-boot:run}. */
     static final String RUN_BY_MAVEN = "run-by-maven";
+
+    private static final Pattern LAST_FLAG = Pattern.compile("(?s).*(--[a-z][\\w./:=-]*\\w)");
 
     /** A variable that is often meant for another program. */
     private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
@@ -76,9 +81,16 @@ public final class CommandErrorPrinter
     /** Adds to advice that names a flag how to pass it if Maven runs the program. */
     static String withMaven(String advice) {
         return Boolean.getBoolean(RUN_BY_MAVEN)
-                ? advice.replaceFirst(
-                        "(?s)^.*(--[a-z][\\w./:=-]*\\w).*$",
-                        "$0 With Maven: ./mvnw spring-boot:run -Dspring-boot.run.arguments=$1")
+                ? withMaven(advice, OperatingSystem.CURRENT)
+                : advice;
+    }
+
+    static String withMaven(String advice, OperatingSystem system) {
+        Matcher flag = LAST_FLAG.matcher(advice);
+        // Without the quotes, PowerShell splits the argument at its first dot.
+        return flag.lookingAt()
+                ? "%s With Maven: %s spring-boot:run \"-Dspring-boot.run.arguments=%s\""
+                        .formatted(advice, system.mavenWrapper(), flag.group(1))
                 : advice;
     }
 
@@ -169,15 +181,22 @@ public final class CommandErrorPrinter
                                             NestedExceptionUtils.getMostSpecificCause(e)
                                                     .getMessage());
                     case CharacterCodingException _ -> "application.yaml is not UTF-8.";
-                    case InvalidPathException e ->
-                            "the path \"%s\" is not valid (%s); if the locale does not support its characters, set LC_ALL=C.UTF-8."
-                                    .formatted(e.getInput(), e.getReason());
+                    case InvalidPathException e -> invalidPath(e, OperatingSystem.CURRENT);
                     case FileNotFoundException e ->
                             "a file cannot be read: " + e.getMessage() + ".";
                     case FileSystemException e -> "a file operation failed: " + e + ".";
                     default -> null;
                 };
         return sentence == null ? null : new CommandException(sentence);
+    }
+
+    static String invalidPath(InvalidPathException e, OperatingSystem system) {
+        String advice =
+                system.encodesPathsByLocale()
+                        ? "; if the locale does not support its characters, set LC_ALL=C.UTF-8"
+                        : "";
+        return "the path \"%s\" is not valid (%s)%s."
+                .formatted(e.getInput(), e.getReason(), advice);
     }
 
     /** Whether Spring has refused the value of a property, and no cause has a better sentence. */

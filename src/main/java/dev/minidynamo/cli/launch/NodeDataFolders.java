@@ -60,12 +60,23 @@ record NodeDataFolders(Path root) {
     }
 
     private void refuse(ProcessHandle node) {
-        boolean child = node.info().commandLine().orElse("").contains("--supervised");
-        ProcessHandle program = child ? node.parent().orElse(node) : node;
+        ProcessHandle program =
+                node.parent().filter(parent -> supervises(parent.info(), node.info())).orElse(node);
         throw new CommandException(
                 CommandException.UNAVAILABLE,
                 "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
                         .formatted(root.toAbsolutePath(), program.pid()));
+    }
+
+    /**
+     * Whether the parent of a node would start it again. On Windows, Java reports only the
+     * executable of a process; a supervisor starts its nodes with its own.
+     */
+    static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
+        return node.commandLine()
+                .map(line -> line.contains("--supervised"))
+                .orElseGet(() ->
+                        node.command().isPresent() && node.command().equals(parent.command()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.server.config.OperatingSystem;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
@@ -69,7 +71,7 @@ record UnpackedProgramCache(Path root) {
     }
 
     private static Path cacheHome() {
-        String system = System.getProperty("os.name");
+        boolean mac = OperatingSystem.CURRENT == OperatingSystem.MACOS;
         return Stream.of("XDG_CACHE_HOME", "LOCALAPPDATA")
                 .map(System::getenv)
                 .filter(folder -> folder != null && !folder.isBlank())
@@ -78,7 +80,7 @@ record UnpackedProgramCache(Path root) {
                 .orElseGet(() ->
                         Path.of(
                                 System.getProperty("user.home"),
-                                system.startsWith("Mac") ? "Library/Caches" : ".cache"));
+                                mac ? "Library/Caches" : ".cache"));
     }
 
     /** Creates the root if necessary. Fails if another user could put a program there. */

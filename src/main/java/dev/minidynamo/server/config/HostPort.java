@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +29,9 @@ public record HostPort(String host, int port) {
     public static final String ACCEPTED =
             "host:port with a host of letters, digits, '.' and '-' and a port from 1 to 65535, such"
                     + " as 127.0.0.1:9001";
+
+    /** A local server accepts at once, but a refusal can take seconds on Windows. */
+    private static final int PROBE_TIMEOUT_MILLIS = 200;
 
     private static final Pattern TEXT = Pattern.compile("(\\[.*]|[A-Za-z0-9.-]*):(\\d{1,5})");
 
@@ -67,7 +72,7 @@ public record HostPort(String host, int port) {
     /**
      * Fails if a server cannot listen on this address. Also fails if other machines can reach the
      * address, unless {@code remoteAllowed} is true. If the port is in use, the message ends with
-     * {@code instead}.
+     * {@code advice}.
      */
     void requireFree(String serverName, boolean remoteAllowed, Supplier<String> advice) {
         InetSocketAddress address = new InetSocketAddress(host, port);
@@ -81,14 +86,46 @@ public record HostPort(String host, int port) {
                                     + " on 127.0.0.1, or use --insecure.")
                             .formatted(this));
         }
+        String refusal = serverName + " cannot listen on " + this + ": ";
+        try {
+            if (isTaken(address)) {
+                throw new CommandException(
+                        CommandException.UNAVAILABLE,
+                        refusal + "the port is in use by another program" + advice.get());
+            }
+        } catch (IOException e) {
+            throw new CommandException(
+                    CommandException.UNAVAILABLE, refusal + e.getMessage() + ".");
+        }
+    }
+
+    /** Whether another program has the port; throws other reasons why it cannot be bound. */
+    private static boolean isTaken(InetSocketAddress address) throws IOException {
         try {
             tryToBind(address);
         } catch (IOException e) {
-            boolean taken = isPortInUse(e);
-            String why = taken ? ": the port is in use by another program" : ": " + e.getMessage();
-            throw new CommandException(
-                    CommandException.UNAVAILABLE,
-                    serverName + " cannot listen on " + this + why + (taken ? advice.get() : "."));
+            if (isPortInUse(e)) {
+                return true;
+            }
+            throw e;
+        }
+        return overlapsWithAServer(address, OperatingSystem.CURRENT);
+    }
+
+    /** Whether a server answers at an address of this machine although it could be bound. */
+    static boolean overlapsWithAServer(InetSocketAddress address, OperatingSystem system) {
+        if (!system.allowsOverlappingBinds()) {
+            return false;
+        }
+        InetAddress host =
+                address.getAddress().isAnyLocalAddress()
+                        ? InetAddress.getLoopbackAddress()
+                        : address.getAddress();
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.connect(new InetSocketAddress(host, address.getPort()), PROBE_TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException refused) {
+            return false;
         }
     }
 
@@ -112,8 +149,7 @@ public record HostPort(String host, int port) {
     /** Whether the port is free. */
     boolean isFree() {
         try {
-            tryToBind(new InetSocketAddress(host, port));
-            return true;
+            return !isTaken(new InetSocketAddress(host, port));
         } catch (IOException e) {
             return false;
         }

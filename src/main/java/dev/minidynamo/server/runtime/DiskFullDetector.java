@@ -32,11 +32,12 @@ final class DiskFullDetector {
 
     private static final String ENGLISH_MESSAGE = "No space left on device";
 
-    /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */
+    /** The messages for ENOSPC, for EDQUOT on Linux and macOS, and of Windows. */
     private static final List<String> DISK_FULL_MESSAGES =
             List.of(
                     ENGLISH_MESSAGE,
                     "Disk quota exceeded",
+                    "There is not enough space on the disk",
                     messageOf(28),
                     messageOf(122),
                     messageOf(69));

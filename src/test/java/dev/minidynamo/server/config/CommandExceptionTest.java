@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.minidynamo.server.runtime.FileDisk;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -22,6 +24,7 @@ class CommandExceptionTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege")
     void aLinkToADiskThatIsNotMountedIsNamedWithItsTarget() throws Exception {
         Path target = folder.resolve("usb/data");
         Path link = Files.createSymbolicLink(folder.resolve("data"), target);

@@ -98,12 +98,14 @@ class FileDiskTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void nobodyElseMayLookIn() throws IOException {
         assertThat(Files.getPosixFilePermissions(directory.resolve("n1")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void aSharedFolderKeepsItsPermissionsAndTheFilesOfTheNodeArePrivate() throws IOException {
         Path shared = Files.createDirectory(directory.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -122,6 +124,7 @@ class FileDiskTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void anEmptyFolderIsClosedToOthers() throws IOException {
         Path empty = Files.createDirectory(directory.resolve("empty"));
         Files.setPosixFilePermissions(empty, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -161,7 +164,7 @@ class FileDiskTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there are no POSIX permissions")
     void aRestoredStoreIsClosedToOthersButNotTheFilesOfTheUser(@TempDir Path restored)
             throws IOException {
         Files.createFile(Files.createDirectory(restored.resolve("kv")).resolve("0000000001.seg"));
@@ -294,6 +297,7 @@ class FileDiskTest {
                 List.of(
                         "No space left on device",
                         "Disk quota exceeded",
+                        "There is not enough space on the disk",
                         "kv/0000000001.seg: " + DiskFullDetector.messageOf(28))) {
             assertThat(DiskFullDetector.translated(new IOException(words), directory))
                     .isInstanceOf(DiskFullException.class);

@@ -2,6 +2,7 @@ package dev.minidynamo.system.support;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.condition.OS;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -373,7 +374,13 @@ public final class RealCluster implements AutoCloseable {
     public void close() {
         requests.close();
         if (agent != null) {
+            // On Windows the agent ends before its nodes, whose open files cannot be deleted.
+            List<ProcessHandle> nodes = agent.handle().children().toList();
             agent.terminate();
+            if (OS.WINDOWS.isCurrentOs()) {
+                nodes.forEach(ProcessHandle::destroyForcibly);
+                nodes.forEach(node -> node.onExit().join());
+            }
         }
         processes.values().forEach(ClusterLauncher::end);
         try {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -82,7 +83,8 @@ public final class RealFolder {
 
     public String read(String name) {
         try {
-            return Files.readString(path.resolve(name));
+            // A log has the system's charset, which need not be valid UTF-8.
+            return new String(Files.readAllBytes(path.resolve(name)), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,0 +1,131 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.server.config.CommandException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Restores arguments on Windows, where Java receives them in the system's code page. In Western
+ * Europe, "猫" then arrives as "?", and "ł" as "l". Windows keeps the original command line in
+ * Unicode.
+ */
+final class WindowsArguments {
+    /** The longest command line of Windows, in UTF-16. */
+    private static final int MAX_LINE_BYTES = 2 * 32_768;
+
+    /** Backslashes with the quote that follows them, or any other character. */
+    private static final Pattern TOKEN = Pattern.compile("(?s)\\\\*+\"|\\\\++|.");
+
+    private WindowsArguments() {}
+
+    /** Returns the command line of this process, or null if Windows cannot be asked. */
+    @SuppressWarnings("restricted") // the manifest of the jar allows native access
+    static @Nullable String commandLine() {
+        try {
+            MemorySegment function =
+                    SymbolLookup.libraryLookup("kernel32.dll", Arena.global())
+                            .findOrThrow("GetCommandLineW");
+            MemorySegment line =
+                    (MemorySegment)
+                            Linker.nativeLinker()
+                                    .downcallHandle(
+                                            function, FunctionDescriptor.of(ValueLayout.ADDRESS))
+                                    .invokeExact();
+            return line.reinterpret(MAX_LINE_BYTES).getString(0, StandardCharsets.UTF_16LE);
+        } catch (Throwable e) {
+            return null; // native access is not allowed
+        }
+    }
+
+    /**
+     * Returns the arguments as they were typed.
+     *
+     * @param commandLine ends with the arguments; null if it is unknown
+     * @throws CommandException if characters may be lost
+     */
+    static String[] typed(@Nullable String commandLine, Charset codePage, String... arguments) {
+        if (commandLine == null) {
+            requireNoQuestionMark(codePage, arguments);
+            return arguments;
+        }
+        if (codePage.newEncoder().canEncode(commandLine)) {
+            return arguments;
+        }
+        List<String> words = split(commandLine);
+        int before = words.size() - arguments.length;
+        for (int i = 0; i < arguments.length; i++) {
+            if (before < 0 || !canArriveAs(words.get(before + i), arguments[i])) {
+                throw new CommandException(
+                        "the arguments have characters that the code page %s lacks, and cannot be restored; put keys and values into a file, and use the command import."
+                                .formatted(codePage));
+            }
+        }
+        return words.subList(before, words.size()).toArray(String[]::new);
+    }
+
+    private static void requireNoQuestionMark(Charset codePage, String... arguments) {
+        for (String argument : arguments) {
+            if (argument.contains("?") && !codePage.equals(StandardCharsets.UTF_8)) {
+                throw new CommandException(
+                        "the argument \"%s\" may have lost characters that the code page %s lacks; start the jar directly with the java in %s."
+                                .formatted(argument, codePage, System.getProperty("java.home")));
+            }
+        }
+    }
+
+    /** A code page keeps ASCII, and may replace each other {@code char} with another one. */
+    private static boolean canArriveAs(String word, String argument) {
+        return word.length() == argument.length()
+                && IntStream.range(0, word.length())
+                        .allMatch(
+                                i -> word.charAt(i) > 0x7F || word.charAt(i) == argument.charAt(i));
+    }
+
+    /** Splits a command line by the rules of Microsoft's C library, which Java follows. */
+    static List<String> split(String commandLine) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        boolean inQuotes = false;
+        int wordStart = 0;
+        int afterClosingQuote = -1;
+        for (MatchResult token : TOKEN.matcher(commandLine).results().toList()) {
+            String text = token.group();
+            if (text.endsWith("\"")) {
+                int backslashes = text.length() - 1;
+                boolean escaped = backslashes % 2 == 1;
+                boolean doubled = token.end() - 1 == afterClosingQuote;
+                word.repeat('\\', backslashes / 2).append(escaped || doubled ? "\"" : "");
+                if (!escaped) {
+                    afterClosingQuote = inQuotes ? token.end() : -1;
+                    inQuotes = !inQuotes;
+                }
+            } else if (inQuotes || !" \t".contains(text)) {
+                word.append(text);
+            } else {
+                if (token.start() > wordStart) {
+                    words.add(word.toString());
+                }
+                word.setLength(0);
+                wordStart = token.end();
+            }
+        }
+        if (commandLine.length() > wordStart) {
+            words.add(word.toString());
+        }
+        return words;
+    }
+}
