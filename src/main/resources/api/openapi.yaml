@@ -7,8 +7,8 @@ info:
 
     A key has 1 to 1,024 bytes. Any bytes are allowed, percent-encoded. The lengths below are in characters, some of which have several bytes.
     In `/kv/{key}`, everything after `/kv/` is the key, including plain slashes. A segment `.` or `..` between plain slashes is
-    refused, because clients and servers rewrite it; use `/kv?key=` for such a key. In a query, write a space as `%20` and a plus as `%2B`;
-    a bare `+` is refused. A parameter that is not listed is refused too.
+    refused, because clients and servers rewrite it; use `/kv?key=` for such a key. In a query, `+` is a space, and a plus sign is `%2B`.
+    A parameter that is not listed is refused.
 
     If a node requires no token, it accepts only the host names of its cluster, and no requests from pages of other web sites.
     The setting `origins` lists the sites whose pages may use `/kv`.
@@ -155,7 +155,7 @@ paths:
       summary: List keys in order, or read one key that a path cannot contain
       description: |
         With `key`, this is a read like that of `/kv/{key}`, with the same parameters. Without `key`, it returns a page of keys, and accepts
-        `prefix`, `limit`, `cursor`, `values`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
+        `prefix`, `start`, `end`, `reverse`, `limit`, `cursor`, `values`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
         find, or it fails. A page can end early, so go on until `cursor` is null.
       parameters: &listParameters
         - name: key
@@ -166,14 +166,26 @@ paths:
           in: query
           description: Lists only keys that begin with these bytes, percent-encoded, such as `user/`.
           schema: { type: string, maxLength: 1024 }
+        - name: start
+          in: query
+          description: Lists only the keys from this one on, percent-encoded. Keys are compared byte by byte.
+          schema: { type: string, maxLength: 1024 }
+        - name: end
+          in: query
+          description: Lists only the keys before this one, percent-encoded. An empty value sets no bound.
+          schema: { type: string, maxLength: 1024 }
+        - name: reverse
+          in: query
+          description: With `true`, the same keys are listed from the last to the first. `start` is still the lower bound.
+          schema: { type: boolean }
         - name: limit
           in: query
           description: The maximum number of keys on the page. The default is 100.
           schema: { type: integer, minimum: 1, maximum: 10000 }
         - name: cursor
           in: query
-          description: The cursor of the previous page. For the first page, leave it out or empty; `null` is refused.
-          schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
+          description: The cursor of the previous page. For the first page, leave it out or empty; `null` is refused, and so is a cursor of the other direction.
+          schema: { type: string, pattern: "^(r[.])?[A-Za-z0-9_-]*$" }
         - name: values
           in: query
           description: With `true`, each entry has its value. The page ends at about 2 MiB of values.

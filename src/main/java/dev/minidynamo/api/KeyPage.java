@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/**
- * {@code GET /kv?prefix=}: a page of keys in key order, and the cursor of the next page, if any.
- */
+/** {@code GET /kv?prefix=}: a page of keys, and the cursor of the next page, if any. */
 public record KeyPage(List<Entry> keys, @Nullable String cursor) {
 
     /**

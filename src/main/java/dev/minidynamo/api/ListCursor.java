@@ -15,7 +15,14 @@ public final class ListCursor {
     /** Follows a real cursor that equals such a word. No other cursor has five characters. */
     private static final String MARK = "_";
 
+    /** Begins the cursor of a reverse list. Base64 has no dot. */
+    private static final String REVERSE = "r.";
+
     private ListCursor() {}
+
+    public static String encode(byte[] key, boolean reverse) {
+        return (reverse ? REVERSE : "") + encode(key);
+    }
 
     public static String encode(byte[] key) {
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(key);
@@ -23,9 +30,14 @@ public final class ListCursor {
     }
 
     /** Returns the key; throws an {@link IllegalArgumentException} if the text is no cursor. */
-    public static Key decode(String text) {
+    public static Key decode(String cursor) {
+        String text = isReverse(cursor) ? cursor.substring(REVERSE.length()) : cursor;
         boolean marked = text.length() == 5 && text.endsWith(MARK);
         return Key.of(Base64.getUrlDecoder().decode(marked ? text.substring(0, 4) : text));
+    }
+
+    public static boolean isReverse(String cursor) {
+        return cursor.startsWith(REVERSE);
     }
 
     /**

@@ -107,7 +107,8 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->
                     catchUp.onceReadable(read.key(), () -> replica.read(read, onReply));
-            case Request.Scan scan -> replica.scan(scan, onReply);
+            case Request.ListKeys list -> list(list, onReply);
+            case Request.Scan scan -> replica.scan(scan.toListKeys(), onReply);
             case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
             case Request.Ping _ ->
                     onReply.accept(
@@ -127,5 +128,18 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.PrepareChange() -> onReply.accept(ringChanges.prepared());
             case Request.ChangeRing change -> ringChanges.handle(from, change, onReply);
         }
+    }
+
+    /** The state is taken first, because a page can miss keys that are copied while it is made. */
+    private void list(Request.ListKeys request, Consumer<Reply> onReply) {
+        boolean copying = catchUp.pendingPartitions() > 0;
+        boolean synchronised = catchUp.mayAnswer() == ReadEligibility.YES;
+        replica.scan(
+                request,
+                reply ->
+                        onReply.accept(
+                                reply instanceof Reply.Page page
+                                        ? new Reply.Listed(page, copying, synchronised)
+                                        : reply));
     }
 }

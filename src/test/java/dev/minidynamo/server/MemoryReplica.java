@@ -11,9 +11,9 @@ import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -63,7 +63,8 @@ public final class MemoryReplica implements RequestHandler {
                 yield cell == null ? new Reply.Missing() : new Reply.Found(cell);
             }
             case Request.Ping _ -> new Reply.Pong(0, true, -1, RecordCountWatermark.NONE);
-            case Request.Scan scan -> page(scan);
+            case Request.ListKeys list -> new Reply.Listed(page(list), false, true);
+            case Request.Scan scan -> page(scan.toListKeys());
             case Request.Inspect(Key key) -> {
                 Cell cell = cells.get(key);
                 Reply.PageEntry own =
@@ -76,21 +77,16 @@ public final class MemoryReplica implements RequestHandler {
                                         cell.deadSinceMillis());
                 yield new Reply.Inspected(own, cell != null && !cell.hasValue(), List.of());
             }
-            case Request.ShareRing(var members) -> new Reply.SharedRing(members, 0, 0, 0);
+
             default -> new Reply.Refused(Reply.Reason.UNSUPPORTED, "not in this test");
         };
     }
 
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-
-    private Reply.Page page(Request.Scan scan) {
+    private Reply.Page page(Request.ListKeys scan) {
         List<Reply.PageEntry> entries = new ArrayList<>();
-        for (var entry : cells.entrySet()) {
-            boolean wanted =
-                    text(entry.getKey().bytes()).startsWith(text(scan.prefix()))
-                            && (scan.after() == null || entry.getKey().compareTo(scan.after()) > 0);
+        for (var entry :
+                cells.entrySet().stream().sorted(Map.Entry.comparingByKey(scan.order())).toList()) {
+            boolean wanted = scan.range().contains(entry.getKey());
             if (wanted && entries.size() == scan.limit()) {
                 return new Reply.Page(entries, true);
             }

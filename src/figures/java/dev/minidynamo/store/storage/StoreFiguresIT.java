@@ -196,11 +196,14 @@ class StoreFiguresIT {
                 fixture.await((Consumer<Reply.Page> done) ->
                         fixture.store.scan(
                                 new Request.Scan(
-                                        new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
+                                                new byte[] {'u'},
+                                                RealStoreFixture.key(500_000),
+                                                100)
+                                        .toListKeys(),
                                 List.of(),
                                 done));
                 report(
-                        "scan of 1 million keys in steps: %.1f ms",
+                        "a page of 100 among 1 million keys: %.1f ms",
                         (System.nanoTime() - begin) / 1e6);
                 report("read: %.0f ns", fixture.ask(StoreFiguresIT::reads));
             }

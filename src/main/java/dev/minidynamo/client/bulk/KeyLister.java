@@ -40,8 +40,8 @@ public final class KeyLister {
             KeyPage page = page(prefix, "", FIRST_PAGE_KEYS);
             while (page.cursor() != null) {
                 String cursor = page.cursor();
-                // Each page makes the nodes scan their whole index, so pages are as long as they
-                // can be. But the keys beyond a page that ends early would be listed in vain.
+                // Long pages need few round trips, but the keys beyond a page that ends early
+                // are listed in vain.
                 int limit =
                         Math.clamp(
                                 10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);

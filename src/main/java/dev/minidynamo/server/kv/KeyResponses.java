@@ -72,10 +72,9 @@ final class KeyResponses {
     }
 
     /** Returns the answer to a request for a page of keys. */
-    BufferedResponse page(ListOutcome outcome) {
+    BufferedResponse page(ListKeysRequest request, ListOutcome outcome) {
         return switch (outcome) {
-            case ListOutcome.Page page ->
-                    new BufferedResponse(200).json(ListKeysRequest.json(page));
+            case ListOutcome.Page page -> new BufferedResponse(200).json(request.json(page));
             case ListOutcome.Unavailable(String why, int answered, int needed) ->
                     ProblemException.retryLater(
                                     "%s (%d answered, R=%d)".formatted(why, answered, needed))

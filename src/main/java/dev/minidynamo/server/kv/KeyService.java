@@ -34,7 +34,8 @@ import java.util.regex.Pattern;
  * The methods return at once, and their futures complete on the event loop.
  *
  * <p>The number of concurrent operations is limited. Requests beyond the limit are refused at once,
- * because a queue would only delay every request.
+ * because a queue would only delay every request. Lists have a limit of their own, so they cannot
+ * use up that of single requests.
  */
 @Service
 public class KeyService {
@@ -44,6 +45,9 @@ public class KeyService {
 
     /** A page of up to this many keys, without values, is short enough for the event loop. */
     private static final int MAX_SHORT_LIST = 200;
+
+    /** A short list costs about as much as this many single requests. */
+    private static final int OPERATIONS_PER_LIST = 4;
 
     /** Longer than a batch or a list with the longest timeout takes. */
     private static final long MAX_BULK_MILLIS = TimeUnit.MINUTES.toMillis(6);
@@ -56,7 +60,8 @@ public class KeyService {
     private final BulkRequestRunner bulk = new BulkRequestRunner();
     private final EventLoopCaller bulkCaller;
     private final KeyResponses keyResponses;
-    private final Semaphore permits;
+    private final Semaphore keyPermits;
+    private final Semaphore listPermits;
 
     KeyService(
             QuorumCoordinator coordinator,
@@ -71,11 +76,14 @@ public class KeyService {
         this.api = options;
         this.bulkCaller = new EventLoopCaller(loop, MAX_BULK_MILLIS);
         this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView::contextCodec);
-        this.permits = new Semaphore(options.limits().maxOperations());
+        this.keyPermits = new Semaphore(options.limits().maxOperations());
+        this.listPermits =
+                new Semaphore(Math.ceilDiv(options.limits().maxOperations(), OPERATIONS_PER_LIST));
     }
 
     public CompletableFuture<BufferedResponse> get(KeyRequest request) {
         return this.<ReadOutcome>run(
+                keyPermits,
                 request.options(),
                 done -> coordinator.get(request.key(), request.options(), done),
                 (outcome, micros) -> keyResponses.read(request, outcome, micros));
@@ -83,6 +91,7 @@ public class KeyService {
 
     public CompletableFuture<BufferedResponse> put(KeyRequest request) {
         return this.<WriteOutcome>run(
+                keyPermits,
                 request.options(),
                 done -> coordinator.put(request.key(), request.value(), request.options(), done),
                 (outcome, micros) -> keyResponses.written(request, outcome, micros));
@@ -90,6 +99,7 @@ public class KeyService {
 
     public CompletableFuture<BufferedResponse> delete(KeyRequest request) {
         return this.<WriteOutcome>run(
+                keyPermits,
                 request.options(),
                 done -> coordinator.delete(request.key(), request.options(), done),
                 (outcome, micros) -> keyResponses.written(request, outcome, micros));
@@ -101,10 +111,14 @@ public class KeyService {
                         coordinator.list(
                                 request.page(), request.withValues(), request.options(), done);
         if (!request.withValues() && request.page().limit() <= MAX_SHORT_LIST) {
-            return run(request.options(), list, (outcome, _) -> keyResponses.page(outcome));
+            return run(
+                    listPermits,
+                    request.options(),
+                    list,
+                    (outcome, _) -> keyResponses.page(request, outcome));
         }
         return bulk.run(
-                () -> keyResponses.page(bulkCaller.await(list)),
+                () -> keyResponses.page(request, bulkCaller.await(list)),
                 overloaded(request.options().quorum()));
     }
 
@@ -150,6 +164,7 @@ public class KeyService {
      * @param toResponse creates the answer from the outcome and the duration in microseconds
      */
     private <T> CompletableFuture<BufferedResponse> run(
+            Semaphore permits,
             OperationOptions options,
             Consumer<Consumer<T>> operation,
             BiFunction<T, Long, BufferedResponse> toResponse) {
@@ -185,7 +200,7 @@ public class KeyService {
 
     /** Whether a request would be refused now. The gate then refuses it before it is parsed. */
     public boolean isOverloaded() {
-        return permits.availablePermits() == 0;
+        return keyPermits.availablePermits() == 0;
     }
 
     /** Returns the refusal of a request that has not been parsed, with its required quorum. */

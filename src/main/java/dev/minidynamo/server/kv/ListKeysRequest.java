@@ -12,22 +12,25 @@ import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.protocol.Request.Scan;
+import dev.minidynamo.store.model.KeyRange;
+import dev.minidynamo.store.protocol.Request.ListKeys;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A request {@code GET /kv?prefix=}, which lists keys in key order, page by page. */
-record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
+/** A request {@code GET /kv?prefix=}, which lists a range of keys, page by page. */
+record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions options)
         implements KeyController.ReadRequest {
 
     /** Keeps the answer short for someone who tries the route in a terminal. */
     private static final int DEFAULT_LIMIT = 100;
 
     static final List<String> PARAMETERS =
-            List.of("prefix", "limit", "cursor", "values", "r", "mode", "timeout", "repair");
+            List.of(
+                    "prefix", "start", "end", "reverse", "limit", "cursor", "values", "r", "mode",
+                    "timeout", "repair");
 
     /** Whether a request lists keys, rather than reading one. */
     static boolean matches(RawRequest request) {
@@ -42,16 +45,16 @@ record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
     static ListKeysRequest of(
             @Nullable String rawQuery, LocalNodeRingView ringView, ApiOptions options) {
         QueryParameters query = new QueryParameters(rawQuery, PARAMETERS);
-        byte[] given = query.bytes("prefix");
-        byte[] prefix = given == null ? new byte[0] : given;
-        if (prefix.length > Key.MAX_BYTES) {
-            throw ProblemException.badRequest(
-                    "prefix is longer than 1,024 bytes, the maximum length of a key");
-        }
+        byte[] prefix = bound(query, "prefix");
+        byte[] end = bound(query, "end");
+        KeyRange fromStart = KeyRange.ofPrefix(prefix).from(bound(query, "start"));
+        KeyRange range = end.length == 0 ? fromStart : fromStart.before(end);
+        boolean reverse = query.flag("reverse", false);
         int limit = (int) query.number("limit", 1, KeyLimits.MAX_PAGE_KEYS, DEFAULT_LIMIT);
         QuorumMode mode = query.mode(options.defaultMode());
         return new ListKeysRequest(
-                new Scan(prefix, cursor(query.text("cursor"), prefix), limit),
+                new ListKeys(range, reverse, limit)
+                        .following(cursor(query.text("cursor"), prefix, reverse)),
                 query.flag("values", false),
                 new OperationOptions(
                         query.r(ringView.config(mode)),
@@ -61,18 +64,35 @@ record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
                         query.flag("repair", true)));
     }
 
-    private static @Nullable Key cursor(@Nullable String text, byte[] prefix) {
+    /** Returns a parameter that limits the keys; empty if it is missing. */
+    private static byte[] bound(QueryParameters query, String name) {
+        byte[] given = query.bytes(name);
+        if (given != null && given.length > Key.MAX_BYTES) {
+            throw ProblemException.badRequest(
+                    name + " is longer than 1,024 bytes, the maximum length of a key");
+        }
+        return given == null ? new byte[0] : given;
+    }
+
+    private static @Nullable Key cursor(@Nullable String text, byte[] prefix, boolean reverse) {
         if (text == null || text.isEmpty()) {
             return null;
         }
         if (ListCursor.isNullWord(text, prefix)) {
             throw invalidCursor(text);
         }
+        Key last;
         try {
-            return ListCursor.decode(text);
+            last = ListCursor.decode(text);
         } catch (IllegalArgumentException e) {
             throw invalidCursor(text);
         }
+        if (ListCursor.isReverse(text) != reverse) {
+            throw ProblemException.badRequest(
+                    "cursor belongs to a list with reverse=%s; all pages of a list need the same direction"
+                            .formatted(!reverse));
+        }
+        return last;
     }
 
     private static ProblemException invalidCursor(String text) {
@@ -83,11 +103,13 @@ record ListKeysRequest(Scan page, boolean withValues, OperationOptions options)
                         + " page");
     }
 
-    static KeyPage json(ListOutcome.Page page) {
-        Key next = page.next();
+    KeyPage json(ListOutcome.Page listed) {
+        Key next = listed.next();
         return new KeyPage(
-                IntStream.range(0, page.entries().size()).mapToObj(i -> entry(page, i)).toList(),
-                next == null ? null : ListCursor.encode(next.bytes()));
+                IntStream.range(0, listed.entries().size())
+                        .mapToObj(i -> entry(listed, i))
+                        .toList(),
+                next == null ? null : ListCursor.encode(next.bytes(), page.reverse()));
     }
 
     private static KeyPage.Entry entry(ListOutcome.Page page, int index) {

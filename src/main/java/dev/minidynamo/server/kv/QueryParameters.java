@@ -15,8 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The parameters of a raw query string, as bytes. The servlet API is not used, because it also
- * looks for parameters in the body of a form. That body is the value to store.
+ * The parameters of a raw query string, as bytes. A {@code +} is a space, as in an HTML form. The
+ * servlet API is not used, because it also looks for parameters in the body of a form. That body is
+ * the value to store.
  */
 public final class QueryParameters {
 
@@ -46,19 +47,14 @@ public final class QueryParameters {
     }
 
     private void add(String parameter, List<String> accepted) {
-        String[] parts = parameter.split("=", 2);
+        String[] parts = parameter.replace('+', ' ').split("=", 2);
         String name = new String(UriKeyParser.decode(parts[0]), StandardCharsets.UTF_8);
         if (!accepted.contains(name)) {
             throw ProblemException.badRequest(
                     "the query parameter \"%s\" is unknown here; the parameters are %s"
                             .formatted(ProblemException.excerpt(name), accepted));
         }
-        if (parameter.indexOf('+') >= 0) {
-            throw ProblemException.badRequest(
-                    ("a + in the parameter \"%s\" is ambiguous; write a space as %%20 and a plus"
-                                    + " sign as %%2B")
-                            .formatted(name));
-        }
+
         if (parameters.put(name, UriKeyParser.decode(parts.length == 1 ? "" : parts[1])) != null) {
             throw ProblemException.badRequest(
                     "the query parameter \"" + name + "\" is given twice");

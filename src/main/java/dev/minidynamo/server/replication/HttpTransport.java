@@ -25,9 +25,11 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Sends requests to other nodes over HTTP. Each peer has one queue for cells that clients write,
- * one for other urgent requests, such as reads and heartbeats, and one for background work. Each
- * queue has its own thread and connection. So a peer that hangs does not delay requests to others,
- * and hints and anti-entropy do not delay clients.
+ * one for lists, one for other urgent requests, such as reads and heartbeats, and one for
+ * background work. Each queue has its own thread and connection. So a peer that hangs does not
+ * delay requests to others, and hints and anti-entropy do not delay clients. Lists do not delay
+ * reads, and an older release, which refuses a whole batch if it has a list, refuses nothing else
+ * with it.
  *
  * <p>Every request gets exactly one reply: from the peer, or a failure if the request could not be
  * sent or timed out. A POST whose requests have all timed out is aborted, so that a peer which
@@ -52,17 +54,22 @@ public final class HttpTransport implements Transport, AutoCloseable {
     private boolean timeoutCheckScheduled;
     private boolean closed;
 
-    private record Queues(PeerQueue writes, PeerQueue reads, PeerQueue background) {
+    private record Queues(
+            PeerQueue writes, PeerQueue lists, PeerQueue reads, PeerQueue background) {
 
         PeerQueue of(Request request, Priority priority) {
             if (priority != Priority.CLIENT || request instanceof Request.ChangeRing) {
                 return background; // a slow answer to these must not delay clients' requests
             }
-            return request instanceof Request.Write ? writes : reads;
+            return switch (request) {
+                case Request.Write _ -> writes;
+                case Request.ListKeys _ -> lists;
+                default -> reads;
+            };
         }
 
         Stream<PeerQueue> all() {
-            return Stream.of(writes, reads, background);
+            return Stream.of(writes, lists, reads, background);
         }
     }
 
@@ -106,6 +113,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
                         _ ->
                                 new Queues(
                                         new PeerQueue("writes", member, shared),
+                                        new PeerQueue("lists", member, shared),
                                         new PeerQueue("reads", member, shared),
                                         new PeerQueue("background", member, shared)));
             }

@@ -33,6 +33,10 @@ final class BytesInFlight {
 
         private long bytes;
 
+        boolean isEmpty() {
+            return bytes == 0;
+        }
+
         /** Whether new requests have to be refused. */
         boolean isNodeFull() {
             return total > maxBytes;

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  * Lists one page of keys (P15), in two steps:
  *
  * <ol>
- *   <li>Every node that is up says whether it has all its data, and then returns its next keys.
- *       {@link ListRound} decides when enough of them have answered.
+ *   <li>Every node that is up returns its next keys, and says whether it has all its data. {@link
+ *       ListRound} decides when enough of them have answered.
  *   <li>An ordinary {@link Get} decides about each key on which the owners do not agree, because
  *       one of them may have missed a write or a delete. It also reads every cart, and every key of
  *       a strict list. If the owners agree, their pages are the answers of a read, and one of them
@@ -44,6 +44,8 @@ final class ListOperation {
     /** After this time, the other owners are asked for a value too. */
     private static final long FETCH_MILLIS = 400;
 
+    private static final String OVERLOADED = "this node is " + BytesInFlight.OVERLOADED;
+
     private final NodeId self;
     private final boolean withValues;
     private final OperationOptions options;
@@ -58,7 +60,7 @@ final class ListOperation {
     private final Consumer<ListOutcome> done;
     private final long startedMillis;
 
-    private Request.Scan request;
+    private Request.ListKeys request;
 
     /** The round whose replies are awaited; null during the reads, and after the answer. */
     private @Nullable ListRound round;
@@ -67,7 +69,7 @@ final class ListOperation {
 
     ListOperation(
             NodeId self,
-            Request.Scan request,
+            Request.ListKeys request,
             boolean withValues,
             OperationOptions options,
             QuorumCoordinator coordinator,
@@ -100,7 +102,7 @@ final class ListOperation {
     void start() {
         memory.release();
         if (memory.isNodeFull()) {
-            fail("this node is " + BytesInFlight.OVERLOADED, 0);
+            fail(OVERLOADED, 0);
         } else {
             ask(List.of());
         }
@@ -111,61 +113,35 @@ final class ListOperation {
         ListRound asking = new ListRound(ring, options, up, earlierPages);
         round = asking;
         ringFingerprint = ring.fingerprint();
-        Request progress = new Request.ShareRing(ring.members());
-        up.forEach(node -> send(asking, node, progress, reply -> scan(asking, node, reply)));
+        PageRequester pages =
+                new PageRequester(ring, transport, failureDetector, options.timeoutMillis());
+        up.forEach(node -> pages.ask(node, request, reply -> onReply(asking, node, reply)));
         continueIfDecided();
     }
 
-    /** Asks a node for its keys, once it has said how many partitions it still has to copy. */
-    private void scan(ListRound asking, NodeId node, Reply progress) {
-        // The first release does not know the question, and moves no data while it runs.
-        boolean firstRelease =
-                progress instanceof Reply.Failed failed
-                        && failed.failure() == Reply.Failure.UNKNOWN_REQUEST;
-        if (!firstRelease && !(progress instanceof Reply.SharedRing)) {
-            asking.onFailure(node, progress);
+    private void onReply(ListRound asking, NodeId node, Reply reply) {
+        if (!asking.equals(round)) {
             return;
         }
-        boolean hasAllData =
-                (firstRelease || isDoneCopying((Reply.SharedRing) progress))
-                        && (options.mode() != QuorumMode.STRICT || failureDetector.mayAnswer(node));
-        send(
-                asking,
-                node,
-                request,
-                reply -> {
-                    if (reply instanceof Reply.Page page) {
-                        page.entries().forEach(this::hold);
-                        asking.onPage(node, page, hasAllData);
-                    } else {
-                        asking.onFailure(node, reply);
-                    }
-                });
-    }
-
-    private boolean isDoneCopying(Reply.SharedRing progress) {
-        return progress.pending() == 0 && Ring.fingerprintOf(progress.members()) == ringFingerprint;
+        if (ringFingerprint != ring.fingerprint()) {
+            restartOnNewRing(asking);
+        } else if (memory.isEmpty() && memory.isNodeHalfFull()) {
+            // The other half is for single requests. A list that holds a page goes on, and frees
+            // it.
+            fail(OVERLOADED, 0);
+        } else {
+            if (reply instanceof Reply.Listed listed) {
+                listed.page().entries().forEach(this::hold);
+                asking.onPage(node, listed);
+            } else {
+                asking.onFailure(node, reply);
+            }
+            continueIfDecided();
+        }
     }
 
     private void hold(PageEntry entry) {
         memory.add(ENTRY_BYTES + entry.key().bytes().length);
-    }
-
-    /** Sends a request of a round. The reply is dropped if the round is over by then. */
-    private void send(ListRound asking, NodeId to, Request question, Consumer<Reply> onReply) {
-        transport.send(
-                to,
-                question,
-                Transport.Priority.CLIENT,
-                options.timeoutMillis(),
-                reply -> {
-                    if (asking.equals(round) && ringFingerprint != ring.fingerprint()) {
-                        restartOnNewRing(asking);
-                    } else if (asking.equals(round)) {
-                        onReply.accept(reply);
-                        continueIfDecided();
-                    }
-                });
     }
 
     private void restartOnNewRing(ListRound asking) {
@@ -188,7 +164,7 @@ final class ListOperation {
                     ask(asking.pages());
                 } else {
                     round = null;
-                    new Reads(asking.merge(request.limit())).start();
+                    new Reads(asking.merge(request.order(), request.limit())).start();
                 }
             }
         }
@@ -391,7 +367,7 @@ final class ListOperation {
                 && page.entries().isEmpty()
                 && page.next() != null
                 && hasTimeSince(startedMillis)) {
-            request = new Request.Scan(request.prefix(), page.next(), request.limit());
+            request = request.following(page.next());
             start();
         } else {
             answer(outcome);

@@ -12,8 +12,8 @@ import java.util.List;
 public sealed interface ListOutcome {
 
     /**
-     * The keys that have a value, in key order. The next page begins after {@code next}, which is
-     * null if no keys follow.
+     * The keys that have a value, in the order of the list. The next page begins after {@code
+     * next}, which is null if no keys follow.
      *
      * @param values the values of each of the entries; empty if the client has not asked for them
      */

@@ -10,6 +10,7 @@ import dev.minidynamo.store.ring.Ring;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,8 @@ import java.util.TreeSet;
  * a copy only when the owners have it, so k is on every page that n1 begins after that of n3.
  *
  * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
- * at the smallest key at which a node stopped. Example: n1 returns the keys from a to f and has
- * more, and n2 returns the keys from a to k. The page ends at f.
+ * at the first key at which a node stopped. Example: n1 returns the keys from a to f and has more,
+ * and n2 returns the keys from a to k. The page ends at f.
  */
 final class ListRound {
 
@@ -44,7 +45,7 @@ final class ListRound {
      */
     record Candidate(PageEntry entry, @Nullable NodeId agreeing, int largestBytes) {}
 
-    /** The candidates of a page in key order, and the key after which the next page begins. */
+    /** The candidates of a page in its order, and the key after which the next page begins. */
     record Candidates(List<Candidate> keys, @Nullable Key next) {}
 
     private static final String UNREACHABLE = "cannot be reached";
@@ -73,10 +74,10 @@ final class ListRound {
         this.earlierPages = earlierPages;
     }
 
-    void onPage(NodeId from, Reply.Page page, boolean hasAllData) {
+    void onPage(NodeId from, Reply.Listed reply) {
         open.remove(from);
-        pages.put(from, page);
-        if (hasAllData) {
+        pages.put(from, reply.page());
+        if (!reply.copying() && (reply.synchronised() || options.mode() != QuorumMode.STRICT)) {
             complete.add(from);
         }
     }
@@ -89,7 +90,7 @@ final class ListRound {
     /** A round fails only when no node can answer any more, so that the refusal counts them all. */
     VoteCount.State state() {
         if (pages.size() == ring.nodes().size()
-                || (answered() >= options.quorum() && !hintMayCome())) {
+                || (answered() >= options.quorum() && !mayMissHints())) {
             return VoteCount.State.REACHED;
         }
         return open.isEmpty() ? VoteCount.State.IMPOSSIBLE : VoteCount.State.PENDING;
@@ -138,36 +139,43 @@ final class ListRound {
         if (failure instanceof Reply.Refused(Reply.Reason reason, String detail)) {
             return reason == Reply.Reason.DEADLINE_PASSED ? LATE : "refused (" + detail + ")";
         }
-        if (failure instanceof Reply.Failed(Reply.Failure kind, String detail)) {
+        if (failure instanceof Reply.Failed(Reply.Failure kind, String _)) {
             return switch (kind) {
                 case TIMEOUT, NOT_SENT -> LATE;
                 case UNREACHABLE, BROKEN -> UNREACHABLE;
-                case UNKNOWN_REQUEST -> "could not be asked (" + detail + ")";
+                case UNKNOWN_REQUEST -> "must be upgraded to list keys in reverse";
             };
         }
         return pages.containsKey(node) ? "must still copy data from other nodes" : UNREACHABLE;
     }
 
     /** Like a sloppy read, a sloppy list waits for the fallbacks of an owner that has failed. */
-    private boolean hintMayCome() {
+    private boolean mayMissHints() {
         return options.mode() != QuorumMode.STRICT
                 && ring.preferenceLists().stream()
                         .filter(list -> list.owners().stream().anyMatch(this::hasFailed))
-                        .anyMatch(list -> list.fallbacks().stream().anyMatch(open::contains));
+                        .anyMatch(list ->
+                                list.fallbacks().stream().anyMatch(this::mayHaveUnseenHints));
+    }
+
+    /** An older release cannot list in reverse, but a read would still find its hints. */
+    private boolean mayHaveUnseenHints(NodeId node) {
+        Reply failure = failures.get(node);
+        return open.contains(node) || (failure != null && failure.isUnknownRequest());
     }
 
     private boolean hasFailed(NodeId node) {
         return !pages.containsKey(node) && !open.contains(node);
     }
 
-    /** Merges the pages, which are all in key order, into at most {@code limit} candidates. */
-    Candidates merge(int limit) {
+    /** Merges the pages, which all have this order, into at most {@code limit} candidates. */
+    Candidates merge(Comparator<Key> order, int limit) {
         List<Cursor> cursors = new ArrayList<>();
         pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
         earlierPages.forEach(page -> cursors.add(new Cursor(null, page)));
         List<Candidate> keys = new ArrayList<>();
         while (true) {
-            PageEntry first = smallest(cursors);
+            PageEntry first = firstOf(cursors, order);
             boolean unknown = cursors.stream().anyMatch(Cursor::isAtUnknownKeys);
             if (first == null && !unknown) {
                 return new Candidates(keys, null);
@@ -179,15 +187,15 @@ final class ListRound {
         }
     }
 
-    private static @Nullable PageEntry smallest(List<Cursor> cursors) {
-        PageEntry smallest = null;
+    private static @Nullable PageEntry firstOf(List<Cursor> cursors, Comparator<Key> order) {
+        PageEntry first = null;
         for (Cursor cursor : cursors) {
             PageEntry entry = cursor.peek();
-            if (entry != null && (smallest == null || entry.key().compareTo(smallest.key()) < 0)) {
-                smallest = entry;
+            if (entry != null && (first == null || order.compare(entry.key(), first.key()) < 0)) {
+                first = entry;
             }
         }
-        return smallest;
+        return first;
     }
 
     /** Takes the entries of a key from all pages, and compares those of its owners. */

@@ -224,12 +224,12 @@ public class QuorumCoordinator {
     }
 
     /** Lists one page of keys; see {@link ListOperation}. */
-    public void list(Request.Scan page, OperationOptions options, Consumer<ListOutcome> done) {
+    public void list(Request.ListKeys page, OperationOptions options, Consumer<ListOutcome> done) {
         list(page, /* withValues= */ false, options, done);
     }
 
     public void list(
-            Request.Scan page,
+            Request.ListKeys page,
             boolean withValues,
             OperationOptions options,
             Consumer<ListOutcome> done) {

@@ -165,10 +165,13 @@ public class FailureDetector {
         listeners.add(listener);
     }
 
-    /** Records the outcome of a request. Even a refusal shows that the node is alive. */
+    /**
+     * Records the outcome of a request. Even a refusal shows that the node is alive. It is no
+     * failure of an older release that it does not know a request.
+     */
     public void observe(NodeId node, Reply outcome, long elapsedNanos) {
         PeerState peer = peers.get(node);
-        if (peer != null) {
+        if (peer != null && !outcome.isUnknownRequest()) {
             long now = now();
             recordOutcome(peer, outcome, now - elapsedNanos, now);
         }

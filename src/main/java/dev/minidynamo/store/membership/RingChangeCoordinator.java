@@ -252,8 +252,7 @@ public final class RingChangeCoordinator {
                 asked.stream().filter(current::contains).toList(),
                 replies -> {
                     // Earlier versions do not know from which owners they have to copy partitions.
-                    Set<String> outdated =
-                            objections(replies, RingChangeCoordinator::isUnknown, "");
+                    Set<String> outdated = objections(replies, Reply::isUnknownRequest, "");
                     if (removal || outdated.isEmpty()) {
                         askToAgree(next, removal, asked, onReply);
                     } else {
@@ -288,11 +287,6 @@ public final class RingChangeCoordinator {
             }
         });
         return all;
-    }
-
-    private static boolean isUnknown(Reply reply) {
-        return reply instanceof Reply.Failed(Reply.Failure why, String _)
-                && why == Reply.Failure.UNKNOWN_REQUEST;
     }
 
     private void askToAgree(
@@ -351,7 +345,7 @@ public final class RingChangeCoordinator {
         return switch (reply) {
             case Reply.Done _ -> "";
             case Reply.Refused refused -> refused.detail();
-            case Reply.Failed failed when isUnknown(failed) ->
+            case Reply.Failed failed when failed.isUnknownRequest() ->
                     node + " runs an older version; upgrade it first";
             case Reply.Failed failed -> node + " does not answer (" + failed.detail() + ")";
             default -> node + " gave an answer that does not fit";

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.protocol;
 
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 
@@ -41,6 +42,8 @@ final class MessageCodec {
             case Request.ChangeRing(var next, var part) -> out.u8(12).membership(next).choice(part);
             case Request.PrepareChange() -> out.u8(14);
             case Request.Update(var key, var change) -> out.u8(13).key(key).cell(change);
+            case Request.ListKeys(KeyRange(var start, var end), var reverse, var limit) ->
+                    out.u8(15).bytes16(start).optional(end, out::bytes16).flag(reverse).i32(limit);
         }
     }
 
@@ -67,6 +70,11 @@ final class MessageCodec {
                             in.membership(), in.choice(Request.ChangeRing.Part.values()));
             case 13 -> new Request.Update(in.key(), Siblings.of(in.cell()));
             case 14 -> new Request.PrepareChange();
+            case 15 ->
+                    new Request.ListKeys(
+                            new KeyRange(in.bytes16(), in.optional(in::bytes16)),
+                            in.flag(),
+                            in.i32());
             default ->
                     throw new IllegalArgumentException("the request code " + code + " is unknown");
         };
@@ -98,8 +106,7 @@ final class MessageCodec {
                     out.u8(10).list(cells, keyCell -> out.key(keyCell.key()).cell(keyCell.cell()));
             case Reply.Confirmed(var confirmed) -> out.u8(11).list(confirmed, out::flag);
             case Reply.Done() -> out.u8(12);
-            case Reply.Page(var entries, var more) ->
-                    out.u8(13).flag(more).list(entries, entry -> write(out, entry));
+            case Reply.Page page -> writePage(out.u8(13), page);
             case Reply.Inspected(var own, var tombstone, var hints) ->
                     out.u8(14)
                             .optional(own, entry -> write(out, entry))
@@ -109,6 +116,8 @@ final class MessageCodec {
                     out.u8(15).membership(members).i32(pending).i64(toHandOver).i64(ofFile);
             case Reply.Prepared(var ofFile, var agreed) ->
                     out.u8(16).membership(ofFile).i64(agreed);
+            case Reply.Listed(var page, var copying, var synchronised) ->
+                    writePage(out.u8(17), page).flag(copying).flag(synchronised);
         }
     }
 
@@ -129,17 +138,24 @@ final class MessageCodec {
             case 10 -> new Reply.Cells(in.list(() -> new Reply.KeyCell(in.key(), in.cell())));
             case 11 -> new Reply.Confirmed(in.list(in::flag));
             case 12 -> new Reply.Done();
-            case 13 -> {
-                boolean more = in.flag();
-                yield new Reply.Page(in.list(() -> pageEntry(in)), more);
-            }
+            case 13 -> page(in);
             case 14 ->
                     new Reply.Inspected(
                             in.optional(() -> pageEntry(in)), in.flag(), in.list(() -> hint(in)));
             case 15 -> new Reply.SharedRing(in.membership(), in.i32(), in.i64(), in.i64());
             case 16 -> new Reply.Prepared(in.membership(), in.i64());
+            case 17 -> new Reply.Listed(page(in), in.flag(), in.flag());
             default -> throw new IllegalArgumentException("the reply code " + code + " is unknown");
         };
+    }
+
+    private static WireWriter writePage(WireWriter out, Reply.Page page) {
+        return out.flag(page.more()).list(page.entries(), entry -> write(out, entry));
+    }
+
+    private static Reply.Page page(WireReader in) {
+        boolean more = in.flag();
+        return new Reply.Page(in.list(() -> pageEntry(in)), more);
     }
 
     private static void write(WireWriter out, Reply.PageEntry entry) {

@@ -55,6 +55,12 @@ public sealed interface Reply {
         return this instanceof Refused(Reason reason, String _) && reason == why;
     }
 
+    /** Whether the peer runs an older release, which does not know the request. */
+    default boolean isUnknownRequest() {
+        return this instanceof Failed(Failure failure, String _)
+                && failure == Failure.UNKNOWN_REQUEST;
+    }
+
     /**
      * The cell is durable. If it was sent as a hint, a newer hint for the same key and node may be
      * durable instead.
@@ -130,10 +136,18 @@ public sealed interface Reply {
     record PageEntry(Key key, Version version, int valueBytes, long deadSinceMillis) {}
 
     /**
-     * A page of keys in key order. {@code more} is true if the replica holds further keys with the
-     * prefix.
+     * A page of keys in the requested order. {@code more} is true if the replica holds further keys
+     * of the range.
      */
     record Page(List<PageEntry> entries, boolean more) implements Reply {}
+
+    /**
+     * A page of keys, and the state of the node when it began the page.
+     *
+     * @param copying whether it still had to compare partitions with their other owners
+     * @param synchronised as in {@link Pong}
+     */
+    record Listed(Page page, boolean copying, boolean synchronised) implements Reply {}
 
     record HeldHint(NodeId target, Version version, boolean tombstone, long ageMillis) {}
 

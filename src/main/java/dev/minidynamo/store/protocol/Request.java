@@ -2,6 +2,7 @@ package dev.minidynamo.store.protocol;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -9,6 +10,7 @@ import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -95,12 +97,39 @@ public sealed interface Request {
     record ReapTombstones(List<KeyVersion> tombstones) implements Request {}
 
     /**
-     * Requests a page of the keys for which the receiver has a value, as a copy or as a hint, in
-     * key order. The reply is {@link Reply.Page}.
+     * Requests a page of the keys of a range for which the receiver has a value, as a copy or as a
+     * hint. The reply is {@link Reply.Listed}.
+     *
+     * @param reverse whether the page begins with the last key of the range
+     */
+    record ListKeys(KeyRange range, boolean reverse, int limit) implements Request {
+
+        /** Returns the order of the keys on the page. */
+        public Comparator<Key> order() {
+            return reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        }
+
+        /** Returns the request for the page that follows a key; this request for null. */
+        public ListKeys following(@Nullable Key key) {
+            return key == null
+                    ? this
+                    : new ListKeys(
+                            reverse ? range.before(key.bytes()) : range.after(key), reverse, limit);
+        }
+    }
+
+    /**
+     * The form of {@link ListKeys} that older releases know. The reply is {@link Reply.Page}.
      *
      * @param after the last key of the previous page, or null
      */
-    record Scan(byte[] prefix, @Nullable Key after, int limit) implements Request {}
+    record Scan(byte[] prefix, @Nullable Key after, int limit) implements Request {
+
+        public ListKeys toListKeys() {
+            return new ListKeys(KeyRange.ofPrefix(prefix), /* reverse= */ false, limit)
+                    .following(after);
+        }
+    }
 
     /** Requests the cell and the hints of a key. The reply is {@link Reply.Inspected}. */
     record Inspect(Key key) implements Request {}

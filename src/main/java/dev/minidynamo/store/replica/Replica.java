@@ -236,13 +236,13 @@ public final class Replica {
      * Replies with the next keys for which this node has a value, as a copy or as a hint. A backup
      * that has met no peer yet refuses, because it cannot know which keys it lacks (P3).
      */
-    public void scan(Request.Scan scan, Consumer<Reply> onReply) {
+    public void scan(Request.ListKeys request, Consumer<Reply> onReply) {
         ReadEligibility eligibility = mayList.get();
         if (!eligibility.allows(true)
                 || (eligibility == ReadEligibility.CUT_OFF && store.restored())) {
             onReply.accept(MAY_NOT_ANSWER);
         } else {
-            store.scan(scan, hints.logs().values(), onReply::accept);
+            store.scan(request, hints.logs().values(), onReply::accept);
         }
     }
 

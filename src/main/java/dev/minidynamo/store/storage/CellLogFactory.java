@@ -21,24 +21,28 @@ public final class CellLogFactory {
     private final DiskWorker readWorker;
     private final IndexMemoryBudget memory;
     private final DiskSpaceReserve reserve;
+    private final int maxBlockKeys;
 
     /**
      * Creates a factory for logs with these workers.
      *
      * @param readWorker reads what the event loop should not read itself, such as the records that
      *     compaction copies
+     * @param maxBlockKeys see {@link StoreOptions}
      */
     public CellLogFactory(
             NodeEnvironment environment,
             DiskWorker writeWorker,
             DiskWorker readWorker,
             IndexMemoryBudget memory,
-            DiskSpaceReserve reserve) {
+            DiskSpaceReserve reserve,
+            int maxBlockKeys) {
         this.environment = environment;
         this.writeWorker = writeWorker;
         this.readWorker = readWorker;
         this.memory = memory;
         this.reserve = reserve;
+        this.maxBlockKeys = maxBlockKeys;
     }
 
     /** Opens and replays the hints in a directory, which is created if it does not exist. */
@@ -65,6 +69,7 @@ public final class CellLogFactory {
                 };
         SegmentedLog log =
                 new SegmentedLog(environment, writeWorker, reserve, options, request, replay);
+        index.orderKeys(maxBlockKeys);
         CellReader reader = new CellReader(log, index, format, readWorker);
         CellWriter writer = new CellWriter(log, index, format, reader);
         Compactor compactor =

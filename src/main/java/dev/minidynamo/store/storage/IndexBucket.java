@@ -3,6 +3,7 @@ package dev.minidynamo.store.storage;
 import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.SiblingsCodec;
@@ -101,6 +102,18 @@ final class IndexBucket {
             slots.add(new Slot(this, i));
         }
         return slots;
+    }
+
+    /** Adds the entries of all keys with this {@link Slot#shortToken} to {@code found}. */
+    void findByShortToken(int shortToken, List<Slot> found) {
+        int first = lowerBound((long) shortToken << Integer.SIZE);
+        for (int i = first; i < count && shortTokenAt(i) == shortToken; i++) {
+            found.add(new Slot(this, i));
+        }
+    }
+
+    private int shortTokenAt(int index) {
+        return (int) (tokens[index] >>> Integer.SIZE);
     }
 
     @Nullable Slot find(long token, byte[] key) {
@@ -221,6 +234,11 @@ final class IndexBucket {
             return bucket.tokens[index];
         }
 
+        /** Returns the upper half of the token. */
+        int shortToken() {
+            return bucket.shortTokenAt(index);
+        }
+
         long timestamp() {
             return number(0);
         }
@@ -298,8 +316,8 @@ final class IndexBucket {
         }
 
         /**
-         * Whether the key has this prefix. The key is not copied, because a listing checks every
-         * key.
+         * Whether the key has this prefix. The key is not copied, because a count of folders checks
+         * every key.
          */
         boolean keyStartsWith(byte[] prefix) {
             int from = bucket.keyAt(index) + LENGTH_BYTES;
@@ -308,10 +326,15 @@ final class IndexBucket {
                             bucket.keys, from, from + prefix.length, prefix, 0, prefix.length);
         }
 
-        /** Compares the key with another one in the order of {@link Key}, without copying it. */
-        int compareKey(Key other) {
+        /** Compares the key with a bound in the order of {@link Key}, without copying it. */
+        int compareKey(byte[] bound) {
             int from = bucket.keyAt(index) + LENGTH_BYTES;
-            return Bytes.compare(bucket.keys, from, from + bucket.keyLength(index), other.bytes());
+            return Bytes.compare(bucket.keys, from, from + bucket.keyLength(index), bound);
+        }
+
+        boolean isIn(KeyRange range) {
+            byte[] end = range.end();
+            return compareKey(range.start()) >= 0 && (end == null || compareKey(end) < 0);
         }
 
         long deadSinceMillis() {

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +22,8 @@ import java.util.function.Predicate;
  * buckets by the upper 16 bits of the token.
  *
  * <p>A bucket is a leaf of the Merkle tree, so a leaf is listed without a search. At 5 million keys
- * a bucket has 76 entries, and a look-up is a binary search in an array of longs.
+ * a bucket has 76 entries, and a look-up is a binary search in an array of longs. Lists of keys use
+ * the {@link KeyOrder}.
  */
 final class KeyIndex {
 
@@ -45,6 +47,9 @@ final class KeyIndex {
 
     /** Only an index of hints has these counts. A store keeps its entries for years. */
     private final @Nullable WritesPerSecond writeTimes;
+
+    /** Null while the log is opened, because ordering all keys at once is faster. */
+    private @Nullable KeyOrder order;
 
     private long entryBytes;
     long entries;
@@ -82,6 +87,15 @@ final class KeyIndex {
         return (int) (token >>> 48);
     }
 
+    /** Orders the keys, and keeps them in order from now on. */
+    void orderKeys(int maxBlockKeys) {
+        order = new KeyOrder(this, maxBlockKeys);
+    }
+
+    KeyOrder order() {
+        return Objects.requireNonNull(order);
+    }
+
     /** Returns the size of the records in a segment at which entries point. */
     long liveBytesIn(long segment) {
         return liveBytesBySegment.getOrDefault(segment, 0L);
@@ -104,12 +118,13 @@ final class KeyIndex {
 
     /**
      * Returns the approximate memory that the index takes, in bytes. The arrays have room for about
-     * an eighth more.
+     * an eighth more. A tombstone counts for the order too, because its key can get a value again
+     * while the memory is full.
      */
     long bytes() {
         long buckets = BUCKET_BYTES * Math.min(entries, LEAVES);
         long counts = expiries.bytes() + (writeTimes == null ? 0 : writeTimes.bytes());
-        return entryBytes + entryBytes / 8 + buckets + counts;
+        return entryBytes + entryBytes / 8 + buckets + counts + KeyOrder.KEY_BYTES * entries;
     }
 
     /** See {@link WritesPerSecond#oldestMillis}; 0 if this index does not count its writes. */
@@ -196,6 +211,11 @@ final class KeyIndex {
         return buckets[leafOf(token)].find(token);
     }
 
+    /** See {@link IndexBucket#findByShortToken}. */
+    void findByShortToken(int shortToken, List<Slot> found) {
+        buckets[leafOf((long) shortToken << Integer.SIZE)].findByShortToken(shortToken, found);
+    }
+
     /**
      * Releases the writer numbers that no entry uses, so that new writers can get them. Does
      * nothing while few numbers are taken.
@@ -250,6 +270,8 @@ final class KeyIndex {
         }
         byte[] key = record.key().bytes();
         Slot slot = buckets[leaf].find(token, key);
+        boolean hadValue = slot != null && !slot.tombstone();
+        long deadSinceBefore = slot == null ? 0 : slot.deadSinceMillis();
         long before = 0;
         if (slot != null) {
             before = visibleHash(slot);
@@ -266,7 +288,21 @@ final class KeyIndex {
         slot.set(record, writers.numberOf(version.writer(), version.incarnation()));
         slot.setPlace(position, frameBytes);
         count(slot, 1);
+        updateOrder(slot, hadValue, deadSinceBefore);
         notifyListeners(leaf, before, slot.hash());
+    }
+
+    private void updateOrder(Slot slot, boolean hadValue, long deadSinceBefore) {
+        if (order == null) {
+            return;
+        }
+        if (hadValue && slot.tombstone()) {
+            order.remove(slot);
+        } else if (!hadValue && !slot.tombstone()) {
+            order.add(slot);
+        } else if (hadValue && slot.deadSinceMillis() > deadSinceBefore) {
+            order.prolong(slot);
+        }
     }
 
     private void notifyListeners(int leaf, long hashBefore, long hashAfter) {
@@ -306,6 +342,9 @@ final class KeyIndex {
         int leaf = leafOf(slot.token());
         long before = visibleHash(slot);
         count(slot, -1);
+        if (order != null && !slot.tombstone()) {
+            order.remove(slot);
+        }
         slot.remove();
         if (slot.bucket().count == 0) {
             setBucket(leaf, EMPTY);

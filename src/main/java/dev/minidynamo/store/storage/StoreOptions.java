@@ -10,6 +10,7 @@ import dev.minidynamo.store.storage.wal.LogOptions;
  * @param indexBytes the maximum memory for all keys together, those of hints included
  * @param minFreeDiskBytes with no more free space than this, the disk is nearly full; 0 if this is
  *     not checked
+ * @param maxBlockKeys the number of keys above which a block of the {@link KeyOrder} is split
  */
 public record StoreOptions(
         String cluster,
@@ -17,7 +18,8 @@ public record StoreOptions(
         LogOptions log,
         long indexBytes,
         long minFreeDiskBytes,
-        Maintenance maintenance) {
+        Maintenance maintenance,
+        int maxBlockKeys) {
 
     /** The directory of the store in the data folder. */
     static final String DIRECTORY = "kv";
@@ -36,6 +38,9 @@ public record StoreOptions(
 
     /** The check is cheap, and the log grows by only a few segments in this time. */
     private static final long MAINTENANCE_MILLIS = 5_000;
+
+    /** A list reads whole blocks, and smaller ones would take more memory. */
+    private static final int MAX_BLOCK_KEYS = 128;
 
     /**
      * When a snapshot of the index is written, and when the log is compacted.
@@ -60,23 +65,32 @@ public record StoreOptions(
                         SNAPSHOT_BYTES,
                         /* snapshotMillis= */ Long.MAX_VALUE,
                         COMPACT_BYTES,
-                        MAINTENANCE_MILLIS));
+                        MAINTENANCE_MILLIS),
+                MAX_BLOCK_KEYS);
     }
 
     public StoreOptions withLog(LogOptions options) {
-        return new StoreOptions(cluster, node, options, indexBytes, minFreeDiskBytes, maintenance);
+        return new StoreOptions(
+                cluster, node, options, indexBytes, minFreeDiskBytes, maintenance, maxBlockKeys);
     }
 
     public StoreOptions withIndexBytes(long bytes) {
-        return new StoreOptions(cluster, node, log, bytes, minFreeDiskBytes, maintenance);
+        return new StoreOptions(
+                cluster, node, log, bytes, minFreeDiskBytes, maintenance, maxBlockKeys);
     }
 
     public StoreOptions withMinFreeDiskBytes(long bytes) {
-        return new StoreOptions(cluster, node, log, indexBytes, bytes, maintenance);
+        return new StoreOptions(cluster, node, log, indexBytes, bytes, maintenance, maxBlockKeys);
     }
 
     public StoreOptions withMaintenance(Maintenance other) {
-        return new StoreOptions(cluster, node, log, indexBytes, minFreeDiskBytes, other);
+        return new StoreOptions(
+                cluster, node, log, indexBytes, minFreeDiskBytes, other, maxBlockKeys);
+    }
+
+    public StoreOptions withMaxBlockKeys(int keys) {
+        return new StoreOptions(
+                cluster, node, log, indexBytes, minFreeDiskBytes, maintenance, keys);
     }
 
     /** Returns these options with a snapshot after each interval in which something was written. */

@@ -57,7 +57,7 @@ public record MessageLabel(String kind, String label, String text) {
             case Request.PrepareChange _ ->
                     new MessageLabel(ASK, "ring?", "what is in your nodes.json?");
             case Request.ChangeRing _ -> new MessageLabel(ASK, "ring?", "change the ring");
-            case Request.Scan _, Request.Inspect _ ->
+            case Request.ListKeys _, Request.Scan _, Request.Inspect _ ->
                     new MessageLabel(ASK, "list", "which keys do you have?");
         };
     }
@@ -99,7 +99,7 @@ public record MessageLabel(String kind, String label, String text) {
             case Reply.Done _ -> new MessageLabel(YES, "✓", "done");
             case Reply.SharedRing _ -> new MessageLabel(YES, "ring", "this is my ring");
             case Reply.Prepared _ -> new MessageLabel(YES, "ring", "this is in my nodes.json");
-            case Reply.Page _, Reply.Inspected _ ->
+            case Reply.Listed _, Reply.Page _, Reply.Inspected _ ->
                     new MessageLabel(YES, "list", "these are my keys");
         };
     }

@@ -90,14 +90,19 @@ public sealed interface PlanStep {
     record Impatience(long linkMillis, @Nullable Batch repetition) {}
 
     /**
-     * A client lists all keys with a prefix, page by page.
+     * A client lists the keys with a prefix, page by page.
      *
+     * @param start the lowest key of the list, or empty
+     * @param end the key before which the list ends, or empty
      * @param quorum the r of the list; 0 for the default of the cluster
      */
     record Listing(
             long atMillis,
             int node,
             String prefix,
+            String start,
+            String end,
+            boolean reverse,
             int limit,
             boolean strict,
             int quorum,

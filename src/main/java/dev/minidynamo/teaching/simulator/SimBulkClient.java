@@ -12,6 +12,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
@@ -60,8 +61,8 @@ public final class SimBulkClient {
     /** Is told of each page of a list before it is requested. */
     public interface PageObserver {
 
-        /** Returns the receiver of the page's outcome. */
-        Consumer<ListOutcome> requested(Request.Scan page, OperationOptions options);
+        /** Returns the receiver of the page's outcome; {@code after} is null for the first page. */
+        Consumer<ListOutcome> requested(@Nullable Key after, OperationOptions options);
     }
 
     private final SimCluster cluster;
@@ -154,15 +155,16 @@ public final class SimBulkClient {
     }
 
     private void list(PlanStep.Listing listing, @Nullable Key after, PageObserver observer) {
-        byte[] prefix = listing.prefix().getBytes(StandardCharsets.UTF_8);
-        Request.Scan scan = new Request.Scan(prefix, after, listing.limit());
+        Request.ListKeys request =
+                new Request.ListKeys(rangeOf(listing), listing.reverse(), listing.limit())
+                        .following(after);
         call(
                 listing.node(),
                 node -> {
                     ClusterConfig config = node.ring().members().config();
                     int r = listing.quorum() > 0 ? listing.quorum() : config.r();
                     OperationOptions options = options(Math.min(r, config.n()), listing.strict());
-                    Consumer<ListOutcome> receiver = observer.requested(scan, options);
+                    Consumer<ListOutcome> receiver = observer.requested(after, options);
                     Consumer<ListOutcome> done =
                             outcome -> {
                                 receiver.accept(outcome);
@@ -171,8 +173,17 @@ public final class SimBulkClient {
                                     list(listing, page.next(), observer);
                                 }
                             };
-                    node.coordinator().list(scan, listing.withValues(), options, done);
+                    node.coordinator().list(request, listing.withValues(), options, done);
                 });
+    }
+
+    private static KeyRange rangeOf(PlanStep.Listing listing) {
+        KeyRange range = KeyRange.ofPrefix(bytes(listing.prefix())).from(bytes(listing.start()));
+        return listing.end().isEmpty() ? range : range.before(bytes(listing.end()));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static OperationOptions options(int quorum, boolean strict) {

@@ -43,6 +43,9 @@ public final class SimNodeOptions {
     /** Small, so that a short run rotates and compacts its logs. */
     private static final int SEGMENT_BYTES = 8 << 10;
 
+    /** Small, so that the order of a few keys has several blocks. */
+    private static final int MAX_BLOCK_KEYS = 4;
+
     /** The maximum number of bytes that may wait to be written to the log of a node's store. */
     public static final int MAX_QUEUE_BYTES = 64 << 10;
 
@@ -102,6 +105,7 @@ public final class SimNodeOptions {
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
+                        .withMaxBlockKeys(MAX_BLOCK_KEYS)
                         .withMinFreeDiskBytes(early ? Long.MAX_VALUE : 0)
                         .withMaintenance(
                                 new Maintenance(

@@ -2,6 +2,8 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.server.AbstractOneNodeTest;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -83,6 +85,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "/kv?key=a%2Fb%2F..%2Fc|a/b/../c",
                 "/kv?key=..|..",
                 "/kv?key=a%2Bb|a+b",
+                "/kv?key=my+key|my key",
                 "/kv?key=a%20b|a b",
             })
     void aKeyIsTheBytesOfTheRawPath(String target, String key) throws IOException {
@@ -154,8 +157,10 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "GET|/kv?cursor=None|400|first page",
                 "GET|/kv?cursor=undefined|400|first page",
                 "GET|/kv?limit=0|400|limit",
-                "PUT|/kv?key=my+key|400|%20",
-                "GET|/kv?prefix=a+b|400|%2B",
+                "GET|/kv?reverse=yes|400|reverse",
+                "GET|/kv?reverse=true&cursor=YQ|400|reverse=false",
+                "GET|/kv?cursor=r.YQ|400|reverse=true",
+                "GET|/kv?reverse=true&cursor=r.|400|cursor",
                 "POST|/kv/a|405|use PUT",
                 "PATCH|/kv/a|405|not supported",
                 "GET|/nothing|404|there is no resource",
@@ -356,6 +361,41 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains("\"outcome\":\"found\"")
                 .contains("\"valueBase64\":\"dg==\"");
         assertThat(get("/kv/whynot?explain=true").status()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "start=in+range/b, bcde",
+        "end=in+range/c, ab",
+        "start=in+range/aa&end=in+range/e, bcd",
+        "start=a&end=z, abcde",
+        "start=&end=, abcde",
+        "start=in+range/d&end=in+range/b, ''",
+        "start=z, ''",
+        "reverse=true, edcba",
+        "reverse=true&values=true&start=in+range/b&end=in+range/e, dcb"
+    })
+    void aRangeIsListedPageByPage(String range, String letters) throws IOException {
+        for (String letter : "abcde".split("")) {
+            put("/kv/in%20range/" + letter, "v");
+        }
+        StringBuilder listed = new StringBuilder();
+        for (String cursor = ""; cursor != null; ) {
+            String json = get("/kv?prefix=in+range/&limit=2&" + range + "&cursor=" + cursor).text();
+            KeyPage page = JsonMapping.MAPPER.readValue(json, KeyPage.class);
+            page.keys().forEach(entry -> listed.append(entry.key().replace("in range/", "")));
+            cursor = page.cursor();
+        }
+        assertThat(listed).hasToString(letters);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"prefix", "start", "end"})
+    void aBoundIsAtMostAsLongAsAKey(String name) throws IOException {
+        String longest = "/kv?" + name + "=" + "%FF".repeat(Key.MAX_BYTES);
+        assertThat(get(longest).status()).isEqualTo(200);
+        assertThat(get(longest + "x").status()).isEqualTo(400);
+        assertThat(get(longest + "x").text()).contains(name + " is longer than 1,024 bytes");
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchAnswer;
@@ -146,6 +147,16 @@ class HttpTransportTest {
         gate.countDown();
         first(last);
         assertThat(batches).hasSize(4).allMatch(batch -> batch.items().size() == 1);
+    }
+
+    @Test
+    void noReadWaitsForAList() throws InterruptedException {
+        gated = true;
+        node.send(N2, new Request.ListKeys(KeyRange.ALL, false, 1), Priority.CLIENT, 10_000);
+        await().until(() -> batches.size() == 1);
+        gated = false;
+        assertThat(first(node.ping(N2, 5_000))).isInstanceOf(Reply.Pong.class);
+        gate.countDown();
     }
 
     @Test
@@ -331,7 +342,7 @@ class HttpTransportTest {
         CountDownLatch warm = new CountDownLatch(1);
         gated = true;
         node.loop.execute(() -> node.transport.warmUp(10_000, warm::countDown));
-        await().until(() -> batches.size() == 3);
+        await().until(() -> batches.size() == 4);
         assertThat(warm.getCount()).isEqualTo(1);
 
         gate.countDown();

@@ -10,6 +10,7 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -192,7 +193,7 @@ class ClocksSetBackTest {
                 1,
                 coordinator ->
                         coordinator.list(
-                                new Request.Scan(new byte[0], null, 10),
+                                new Request.ListKeys(KeyRange.ALL, false, 10),
                                 new OperationOptions(2, QuorumMode.SLOPPY, 1_000),
                                 o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();

@@ -11,6 +11,7 @@ import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -39,7 +40,7 @@ class ExpiryTest {
 
     private List<Key> list(int at) {
         ListOutcome[] outcome = {null};
-        Request.Scan all = new Request.Scan(new byte[0], null, 10);
+        Request.ListKeys all = new Request.ListKeys(KeyRange.ALL, false, 10);
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(at, node -> node.list(all, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();

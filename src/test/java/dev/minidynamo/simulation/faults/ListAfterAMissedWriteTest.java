@@ -8,6 +8,7 @@ import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -37,7 +38,7 @@ class ListAfterAMissedWriteTest {
     private ListOutcome.Page export(int at) {
         script.run(6_000);
         ListOutcome[] outcome = {null};
-        Request.Scan scan = new Request.Scan(new byte[0], null, 100);
+        Request.ListKeys scan = new Request.ListKeys(KeyRange.ALL, false, 100);
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(at, node -> node.list(scan, true, options, o -> outcome[0] = o));
         script.runUntil(() -> outcome[0] != null, 5_000);

@@ -9,6 +9,7 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -39,7 +40,7 @@ class ListingUnderFaultsTest {
 
     private static ListOutcome page(SimScript script, int at, Key after, boolean withValues) {
         ListOutcome[] outcome = {null};
-        Request.Scan scan = new Request.Scan(new byte[0], after, 100);
+        Request.ListKeys scan = new Request.ListKeys(KeyRange.ALL, false, 100).following(after);
         script.call(at, node -> node.list(scan, withValues, SLOPPY, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 5_000)).isTrue();
         return outcome[0];
@@ -95,7 +96,7 @@ class ListingUnderFaultsTest {
         script.node(2).endFor(SimNode.End.KILL, 60_000);
         script.run(5_000);
         ListOutcome[] outcome = {null};
-        Request.Scan scan = new Request.Scan(new byte[0], null, 100);
+        Request.ListKeys scan = new Request.ListKeys(KeyRange.ALL, false, 100);
         OperationOptions all = new OperationOptions(3, QuorumMode.SLOPPY, 1_000);
         script.call(0, node -> node.list(scan, all, o -> outcome[0] = o));
         script.run(100);

@@ -51,16 +51,20 @@ public final class ListChecker {
      */
     private record Page(
             PlanStep.Listing listing,
-            Request.Scan scan,
+            Key after,
             long sinceNanos,
             int ring,
             Map<Key, Version> floors,
             Map<Key, Version> metByQuorums,
             Set<Key> readFromFallbacks) {
 
+        boolean precedes(Key one, Key other) {
+            return listing.reverse() ? one.compareTo(other) > 0 : one.compareTo(other) < 0;
+        }
+
         @Override
         public String toString() {
-            return listing + " after " + scan.after();
+            return listing + " after " + after;
         }
     }
 
@@ -78,12 +82,12 @@ public final class ListChecker {
         new SimBulkClient(cluster)
                 .list(
                         listing,
-                        (scan, options) -> {
+                        (after, options) -> {
                             SimNode node = cluster.nodes.get(listing.node());
                             Page page =
                                     new Page(
                                             listing,
-                                            scan,
+                                            after,
                                             cluster.loop.nowNanos(),
                                             node.ring(),
                                             floors(node, options),
@@ -161,17 +165,17 @@ public final class ListChecker {
     }
 
     private void checkForm(Page page, ListOutcome.Page keys) {
-        Key previous = page.scan.after();
+        Key previous = page.after;
         for (Reply.PageEntry entry : keys.entries()) {
             Key key = entry.key();
             check(
-                    covers(page, keys, key) && (previous == null || previous.compareTo(key) < 0),
+                    covers(page, keys, key) && (previous == null || page.precedes(previous, key)),
                     key + " is out of order",
                     page);
             check(!monitor.versions().isDelete(key, entry.version()), key + " is deleted", page);
             previous = key;
         }
-        check(keys.entries().size() <= page.scan.limit(), "too many keys", page);
+        check(keys.entries().size() <= page.listing.limit(), "too many keys", page);
         int values = page.listing.withValues() ? keys.entries().size() : 0;
         check(keys.values().size() == values, "not one value for each key", page);
         for (int i = 0; i < values; i++) {
@@ -183,9 +187,12 @@ public final class ListChecker {
     }
 
     private static boolean covers(Page page, ListOutcome.Page keys, Key key) {
-        return key.startsWith(page.scan.prefix())
-                && (page.scan.after() == null || page.scan.after().compareTo(key) < 0)
-                && (keys.next() == null || key.compareTo(keys.next()) <= 0);
+        String name = key.toString();
+        return name.startsWith(page.listing.prefix())
+                && name.compareTo(page.listing.start()) >= 0
+                && (page.listing.end().isEmpty() || name.compareTo(page.listing.end()) < 0)
+                && (page.after == null || page.precedes(page.after, key))
+                && (keys.next() == null || !page.precedes(keys.next(), key));
     }
 
     private void checkKey(Page page, ListOutcome.Page keys, Key key, Version floor) {

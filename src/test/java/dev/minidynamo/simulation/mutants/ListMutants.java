@@ -11,6 +11,7 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
@@ -22,6 +23,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
 
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ final class ListMutants {
 
     static void addTo(List<Mutant> all) {
         add(all, "a node that fills a page says that no keys follow", pages(ListMutants::last));
+        add(all, "a node leaves out the start of a range", ranges(ListMutants::withoutStart));
+        add(all, "a node lists the end of a range", ranges(ListMutants::withEnd));
         add(all, "a node lists its tombstones", MutantSeams.replica(ListMutants::listTombstones));
         add(
                 all,
@@ -69,14 +73,36 @@ final class ListMutants {
     private static SimNodeFactory pages(UnaryOperator<Reply.Page> change) {
         return MutantSeams.replica((parts, from, request, onReply) ->
                 parts.real()
+                        .handle(from, request, reply -> onReply.accept(withPage(reply, change))));
+    }
+
+    private static Reply withPage(Reply reply, UnaryOperator<Reply.Page> change) {
+        return reply instanceof Reply.Listed(var page, var copying, var synchronised)
+                ? new Reply.Listed(change.apply(page), copying, synchronised)
+                : reply;
+    }
+
+    private static SimNodeFactory ranges(UnaryOperator<KeyRange> change) {
+        return MutantSeams.replica((parts, from, request, onReply) ->
+                parts.real()
                         .handle(
                                 from,
-                                request,
-                                reply ->
-                                        onReply.accept(
-                                                reply instanceof Reply.Page page
-                                                        ? change.apply(page)
-                                                        : reply)));
+                                request
+                                                instanceof
+                                                Request.ListKeys(var range, var reverse, var limit)
+                                        ? new Request.ListKeys(change.apply(range), reverse, limit)
+                                        : request,
+                                onReply));
+    }
+
+    private static KeyRange withoutStart(KeyRange range) {
+        return range.start().length == 0 ? range : range.after(Key.of(range.start()));
+    }
+
+    private static KeyRange withEnd(KeyRange range) {
+        return range.end() == null
+                ? range
+                : new KeyRange(range.start(), Arrays.copyOf(range.end(), range.end().length + 1));
     }
 
     /**
@@ -128,19 +154,19 @@ final class ListMutants {
             Consumer<Reply> aligning =
                     reply ->
                             onReply.accept(
-                                    reply instanceof Reply.Page page
-                                            ? align(to, request, page)
-                                            : reply);
+                                    withPage(
+                                            reply,
+                                            page -> align(to, (Request.ListKeys) request, page)));
             real.send(to, request, priority, timeoutMillis, aligning);
         }
 
-        private Reply.Page align(NodeId node, Request scan, Reply.Page page) {
+        private Reply.Page align(NodeId node, Request.ListKeys scan, Reply.Page page) {
             Map<Key, Reply.PageEntry> first =
                     firstEntries.computeIfAbsent(scan, _ -> new TreeMap<>());
-            TreeMap<Key, Reply.PageEntry> entries = new TreeMap<>();
+            TreeMap<Key, Reply.PageEntry> entries = new TreeMap<>(scan.order());
             page.entries().forEach(entry -> entries.put(entry.key(), entry));
             first.forEach((key, other) -> {
-                boolean covered = !page.more() || key.compareTo(entries.lastKey()) <= 0;
+                boolean covered = !page.more() || scan.order().compare(key, entries.lastKey()) <= 0;
                 if (covered && ring.isOwner(node, key)) {
                     entries.compute(key, (_, own) -> seen.apply(other, own));
                 }
@@ -158,16 +184,15 @@ final class ListMutants {
 
     private static void listTombstones(
             MutantSeams.Parts parts, NodeId from, Request request, Consumer<Reply> onReply) {
-        if (!(request instanceof Request.Scan scan)) {
+        if (!(request instanceof Request.ListKeys scan)) {
             parts.real().handle(from, request, onReply);
             return;
         }
         List<Reply.PageEntry> entries =
                 IntStream.range(0, 1_000)
                         .mapToObj(SimClusterSpec::key)
-                        .filter(key -> key.startsWith(scan.prefix()))
-                        .filter(key -> scan.after() == null || scan.after().compareTo(key) < 0)
-                        .sorted()
+                        .filter(scan.range()::contains)
+                        .sorted(scan.order())
                         .map(parts.store()::entry)
                         .filter(Objects::nonNull)
                         .map(entry ->
@@ -182,9 +207,7 @@ final class ListMutants {
                         request,
                         reply ->
                                 onReply.accept(
-                                        reply instanceof Reply.Page
-                                                ? new Reply.Page(entries, false)
-                                                : reply));
+                                        withPage(reply, _ -> new Reply.Page(entries, false))));
     }
 
     private static OperationOptions oneAnswer(OperationOptions options) {
@@ -199,7 +222,7 @@ final class ListMutants {
 
         @Override
         public void list(
-                Request.Scan page,
+                Request.ListKeys page,
                 boolean withValues,
                 OperationOptions options,
                 Consumer<ListOutcome> done) {

@@ -193,7 +193,7 @@ final class MutantSeams {
             return request instanceof Request.Write
                     || request instanceof Request.Update
                     || request instanceof Request.Read
-                    || request instanceof Request.Scan
+                    || request instanceof Request.ListKeys
                     || request instanceof Request.Inspect;
         }
     }

@@ -73,7 +73,8 @@ public final class StoryClient {
 
     public PendingAnswer<ListOutcome> list(
             Request.Scan page, boolean withValues, OperationOptions options) {
-        return pending(done -> send(node -> node.list(page, withValues, options, done)));
+        return pending(
+                done -> send(node -> node.list(page.toListKeys(), withValues, options, done)));
     }
 
     public void batch(List<BatchLine> lines, BatchListener listener) {

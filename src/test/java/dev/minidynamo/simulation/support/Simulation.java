@@ -177,7 +177,9 @@ public final class Simulation {
         ListChecker lists = monitor.lists();
         for (SimNode node : cluster.members()) {
             int before = lists.answered();
-            lists.list(new PlanStep.Listing(0, node.index, "", 1_000, true, 0, false));
+            lists.list(
+                    new PlanStep.Listing(
+                            0, node.index, "", "", "", node.index % 2 == 1, 1_000, true, 0, false));
             runFor(ClientHistoryChecker.MAX_MILLIS);
             InvariantViolation.check(
                     lists.answered() > before, "P15", () -> node.id + " lists nothing");

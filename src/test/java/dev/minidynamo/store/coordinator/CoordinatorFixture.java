@@ -6,6 +6,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
@@ -216,8 +217,12 @@ final class CoordinatorFixture implements Transport {
     }
 
     void list(int limit) {
+        list(new Request.ListKeys(KeyRange.ALL, false, limit));
+    }
+
+    void list(Request.ListKeys request) {
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        coordinator.list(new Request.Scan(new byte[0], null, limit), options, o -> listed = o);
+        coordinator.list(request, options, o -> listed = o);
     }
 
     // ---- what the nodes do
@@ -283,8 +288,19 @@ final class CoordinatorFixture implements Transport {
         lists(place, 0, reply);
     }
 
-    /** Says how many partitions a node still has to copy, and then lists its keys. */
+    /** Lists the keys of a node that still has to copy so many partitions. */
     void lists(int place, int pending, Reply reply) {
+        answer(
+                place,
+                reply instanceof Reply.Page page
+                        ? new Reply.Listed(page, pending > 0, true)
+                        : reply,
+                request -> request instanceof Request.ListKeys);
+    }
+
+    /** Like {@link #lists(int, int, Reply)}, with the messages of an older release. */
+    void listsAsOlderRelease(int place, int pending, Reply reply) {
+        lists(place, new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, ""));
         Reply progress = new Reply.SharedRing(ring.members(), pending, 0, 0);
         answer(place, progress, request -> request instanceof Request.ShareRing);
         answer(place, reply, request -> request instanceof Request.Scan);

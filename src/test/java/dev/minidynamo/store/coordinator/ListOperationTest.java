@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** P15: a page of keys, of which each node returns those that it believes to be alive. */
@@ -91,6 +94,76 @@ class ListOperationTest {
         fixture.lists(1, page(false, "a", "b"));
         assertThat(listed()).containsExactly("a");
         assertThat(((ListOutcome.Page) fixture.listed).next()).isEqualTo(Key.utf8("a"));
+    }
+
+    @Test
+    void aReversePageEndsWhereTheFirstNodeStopped() {
+        fixture.list(new Request.ListKeys(KeyRange.ALL, /* reverse= */ true, 10));
+        fixture.lists(0, page(true, "c", "b"));
+        fixture.lists(1, page(false, "c", "b", "a"));
+
+        assertThat(listed()).containsExactly("c", "b");
+        assertThat(((ListOutcome.Page) fixture.listed).next()).isEqualTo(Key.utf8("b"));
+    }
+
+    @Test
+    void thePageOfAnOlderReleaseIsCutAtTheEndOfTheRange() {
+        fixture.list(new Request.ListKeys(KeyRange.ALL.before(new byte[] {'b'}), false, 1));
+        fixture.listsAsOlderRelease(0, 0, page(true, "a", "b"));
+        fixture.lists(2, page(false, "a"));
+
+        assertThat(listed()).containsExactly("a");
+        assertThat(((ListOutcome.Page) fixture.listed).next()).isNull();
+    }
+
+    @Test
+    void anOlderReleaseIsAskedForTheKeysAfterTheLastOneBeforeTheStart() {
+        assertThat(PageRequester.lastKeyBefore(new byte[0])).isNull();
+        assertThat(PageRequester.lastKeyBefore(new byte[] {0})).isNull();
+        assertThat(PageRequester.lastKeyBefore(new byte[] {'a', 0})).hasToString("a");
+        assertThat(PageRequester.lastKeyBefore(new byte[] {'b'}))
+                .hasToString("a" + "\\xff".repeat(Key.MAX_BYTES - 1));
+    }
+
+    @Test
+    void anOlderReleaseThatStillCopiesPartitionsDoesNotCount() {
+        fixture.list(10);
+        fixture.listsAsOlderRelease(0, 1, page(false));
+        fixture.lists(2, page(false));
+
+        assertThat(fixture.listed).isNull();
+    }
+
+    @Test
+    void aReverseListThatNeedsAnOlderReleaseNamesIt() {
+        fixture.down(1);
+        fixture.list(new Request.ListKeys(KeyRange.ALL, /* reverse= */ true, 10));
+        fixture.lists(0, new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, ""));
+        fixture.lists(2, page(false, "a"));
+
+        assertRefused(
+                1,
+                "%s must be upgraded to list keys in reverse; %s cannot be reached"
+                        .formatted(fixture.id(0), fixture.id(1)));
+    }
+
+    @Test
+    void listsLeaveHalfOfTheMemoryToSingleRequests() {
+        Reply longKeys =
+                page(
+                        false,
+                        IntStream.range(0, 100)
+                                .mapToObj("%01000d"::formatted)
+                                .toArray(String[]::new));
+        for (int i = 0; i < 1_000 && fixture.listed == null; i++) {
+            fixture.list(100);
+            fixture.lists(2, longKeys);
+        }
+        assertRefused(0, "this node is " + BytesInFlight.OVERLOADED);
+
+        fixture.get(2, QuorumMode.SLOPPY);
+        read(CoordinatorFixture.KEY.toString(), VALUE, VALUE);
+        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.BatchListener.Skip;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -158,7 +159,7 @@ class ManyLargeValuesTest {
         script.run(5_000);
 
         ListOutcome[] outcome = {null};
-        Request.Scan scan = new Request.Scan(new byte[0], null, 100);
+        Request.ListKeys scan = new Request.ListKeys(KeyRange.ALL, false, 100);
         script.call(OWNER, node -> node.list(scan, SLOPPY, o -> outcome[0] = o));
         while (outcome[0] == null) {
             bundleMessages(OWNER);

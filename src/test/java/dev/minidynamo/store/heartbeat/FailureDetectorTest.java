@@ -147,6 +147,14 @@ class FailureDetectorTest {
     }
 
     @Test
+    void anOlderReleaseIsNotSuspectedForARequestThatItDoesNotKnow() {
+        HeartbeatFixture net = started(1, 3);
+        Reply unknown = new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, "");
+        net.node(1).failureDetector.observe(net.node(2).id, unknown, 0);
+        assertThat(net.node(1).sees(net.node(2))).isEqualTo(Liveness.UP);
+    }
+
+    @Test
     void aRefusedRequestFindsAKilledProcessAtOnce() {
         HeartbeatFixture net = started(1, 3);
         net.node(2).kill();

@@ -131,7 +131,12 @@ final class HintFixture implements Clock, Transport {
         @Override
         public CellLogFactory logFactory() {
             return new CellLogFactory(
-                    environment, environment.hintWorker(), environment.hintWorker(), memory, space);
+                    environment,
+                    environment.hintWorker(),
+                    environment.hintWorker(),
+                    memory,
+                    space,
+                    /* maxBlockKeys= */ 128);
         }
 
         @Override

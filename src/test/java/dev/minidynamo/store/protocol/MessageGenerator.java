@@ -2,6 +2,7 @@ package dev.minidynamo.store.protocol;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -19,8 +20,8 @@ import java.util.function.Supplier;
 /** Generates messages of every kind from a seed. */
 final class MessageGenerator {
 
-    private static final int KINDS_OF_REQUESTS = 11;
-    private static final int KINDS_OF_REPLIES = 14;
+    private static final int KINDS_OF_REQUESTS = 12;
+    private static final int KINDS_OF_REPLIES = 15;
 
     private final Random random;
 
@@ -64,6 +65,11 @@ final class MessageGenerator {
             case 7 -> new Request.ReapTombstones(list(9, this::keyVersion));
             case 8 -> new Request.Scan(bytes(40), maybe(this::key), random.nextInt());
             case 9 -> new Request.Update(key(), siblings());
+            case 10 ->
+                    new Request.ListKeys(
+                            new KeyRange(bytes(40), maybe(() -> bytes(40))),
+                            random.nextBoolean(),
+                            random.nextInt());
             default -> new Request.Inspect(key());
         };
     }
@@ -85,6 +91,9 @@ final class MessageGenerator {
             case 10 -> new Reply.Confirmed(list(9, random::nextBoolean));
             case 11 -> new Reply.Done();
             case 12 -> new Reply.Page(list(9, this::pageEntry), random.nextBoolean());
+            case 13 ->
+                    new Reply.Listed(
+                            (Reply.Page) reply(12), random.nextBoolean(), random.nextBoolean());
             default ->
                     new Reply.Inspected(
                             maybe(this::pageEntry), random.nextBoolean(), list(4, this::heldHint));

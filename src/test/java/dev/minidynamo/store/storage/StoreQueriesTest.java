@@ -32,14 +32,14 @@ class StoreQueriesTest {
 
     private Reply.Page scan(Key after, int limit) {
         List<Reply.Page> pages = new ArrayList<>();
-        fixture.store().scan(new Request.Scan(K, after, limit), List.of(), pages::add);
+        fixture.store().scan(new Request.Scan(K, after, limit).toListKeys(), List.of(), pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
 
     @Test
     void aPageOfLongKeysEndsAtItsLimitOfBytes() {
-        int fit = KeyPrefixScan.MAX_KEY_BYTES / Key.MAX_BYTES;
+        int fit = KeyRangeScan.MAX_KEY_BYTES / Key.MAX_BYTES;
         for (int i = 0; i < fit + 3; i++) {
             fixture.apply("k%01023d".formatted(i), live(1, "x"));
         }

@@ -404,12 +404,17 @@ class UpgradeIT {
             eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
             manyKeysPassBothVersions(cluster, released);
+            rangesAreListedBesideOlderNodes(cluster);
             hintsArrive(cluster, "n1", "n3");
             hintsArrive(cluster, "n2", "n1");
 
             cluster.upgrade("n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n3", "n2");
+            assertThat(listRange(cluster, "reverse=true"))
+                    .containsSubsequence("n1/152", "n1/151", "n1/150");
             cluster.upgrade("n3");
+            assertThat(listRange(cluster, "reverse=true&r=3"))
+                    .containsSubsequence("n1/152", "n1/151", "n1/150");
             assertThat(cart(cluster, "n3")).isEqualTo("merged by n2");
             assertThat(cluster.get("n3", "plain")).isEqualTo("through n3");
 
@@ -451,6 +456,24 @@ class UpgradeIT {
         command(cluster, RealProcess.jar(), "import", n1, "" + file);
         assertThat(command(cluster, RealProcess.jar(), "export", "--prefix=bulk/", n1))
                 .isEqualTo(bulk);
+    }
+
+    private static void rangesAreListedBesideOlderNodes(RealCluster cluster) {
+        assertThat(listRange(cluster, "r=3&limit=3"))
+                .containsSubsequence("n1/150", "n1/151", "n1/152", "\"cursor\":null")
+                .doesNotContain("n1/149", "n1/153");
+        HttpResponse<String> reverse =
+                cluster.send("GET", cluster.url("n1") + "/kv?reverse=true", null);
+        assertThat(reverse.statusCode()).isEqualTo(503);
+        assertThat(reverse.body()).contains("n2 and n3 must be upgraded");
+    }
+
+    /** Lists three keys through n1, as soon as enough nodes answer. */
+    private static String listRange(RealCluster cluster, String parameters) {
+        String url = cluster.url("n1") + "/kv?start=many/n1/150&end=many/n1/153&" + parameters;
+        cluster.await(
+                url + " is answered", () -> cluster.send("GET", url, null).statusCode() == 200);
+        return cluster.send("GET", url, null).body();
     }
 
     private static String export(RealCluster cluster, Path jar, String node) throws IOException {

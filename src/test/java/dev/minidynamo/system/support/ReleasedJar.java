@@ -34,10 +34,12 @@ public enum ReleasedJar {
     /** With batches and values that are set aside, and without deadlines. */
     NINTH("b40ac37f", "target", "-Dexec.skip=true"),
     /** With deadlines. */
-    TENTH("a8731376", "target", "-Dexec.skip=true");
+    TENTH("a8731376", "target", "-Dexec.skip=true"),
+    /** With early removals; the last one that cannot list in reverse. */
+    ELEVENTH("9f0f97fb", "target", "-Dexec.skip=true");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = TENTH;
+    public static final ReleasedJar LAST = ELEVENTH;
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
     private static final Path SAVED = Path.of("src/test/resources/golden/folders");

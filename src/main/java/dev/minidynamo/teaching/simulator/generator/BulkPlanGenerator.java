@@ -36,11 +36,13 @@ public final class BulkPlanGenerator {
     private static final List<String> PREFIXES = List.of("", "", "key-", "key-1");
 
     private final SimRandom random;
+    private final SimRandom ranges;
     private final SimClusterSpec spec;
     private int nextId = FIRST_ID;
 
-    private BulkPlanGenerator(SimRandom random, SimClusterSpec spec) {
-        this.random = random;
+    private BulkPlanGenerator(long seed, SimClusterSpec spec) {
+        this.random = new SimRandom(seed);
+        this.ranges = new SimRandom(~seed);
         this.spec = spec;
     }
 
@@ -48,7 +50,7 @@ public final class BulkPlanGenerator {
         long number = seed - FIRST_SEED;
         long kind = KINDS.get((int) (number % KINDS.size()));
         SimulationPlan base = PlanGenerator.of(kind + number, faultKinds);
-        BulkPlanGenerator generator = new BulkPlanGenerator(new SimRandom(seed), base.spec());
+        BulkPlanGenerator generator = new BulkPlanGenerator(seed, base.spec());
         List<PlanStep> steps = new ArrayList<>(base.steps());
         generator.addTo(steps, faultKinds);
         steps.sort(Comparator.comparingLong(PlanStep::atMillis));
@@ -165,10 +167,23 @@ public final class BulkPlanGenerator {
                 atMillis,
                 node,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
+                /* start= */ bound(),
+                /* end= */ bound(),
+                /* reverse= */ ranges.nextInt(3) == 0,
                 limit,
                 strict(),
                 random.nextInt(4) == 0 ? 1 + random.nextInt(spec.n()) : 0,
                 /* withValues= */ random.nextInt(3) == 0);
+    }
+
+    /** Returns a key, a text between two keys, or usually no bound. */
+    private String bound() {
+        String key = SimClusterSpec.key(ranges.nextInt(spec.keys())).toString();
+        return switch (ranges.nextInt(8)) {
+            case 0 -> key;
+            case 1 -> key + "!";
+            default -> "";
+        };
     }
 
     private PlanStep batch(long atMillis, boolean mayWrite) {
