@@ -2,6 +2,7 @@ package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.ZipfianDistribution;
 import dev.minidynamo.figures.PeerProtocol.Connection;
+import dev.minidynamo.system.support.KeyFile;
 
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -22,7 +23,12 @@ record PeerLoad(PeerProtocol protocol, List<Integer> ports) {
     private static final int CLIENTS = 64;
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
+    private static final int LIST_KEYS = 20;
     private static final ZipfianDistribution POPULARITY = new ZipfianDistribution(KEYS);
+
+    static { // Otherwise, the JDK keeps only five connections open.
+        System.setProperty("http.maxConnections", "" + CLIENTS);
+    }
 
     record Speed(double perSecond, double p99Millis) {}
 
@@ -40,17 +46,35 @@ record PeerLoad(PeerProtocol protocol, List<Integer> ports) {
     }
 
     Speed measure(boolean writes, int seconds) throws Exception {
+        return measure(
+                seconds,
+                connection -> {
+                    String key = name(POPULARITY.scrambled(ThreadLocalRandom.current()));
+                    if (writes) {
+                        connection.write(key, newValue());
+                    } else {
+                        connection.read(key, VALUE_BYTES);
+                    }
+                });
+    }
+
+    /** Lists short ranges at random places of a file that the store has imported. */
+    Speed measureLists(KeyFile file, int seconds) throws Exception {
+        return measure(
+                seconds,
+                connection -> {
+                    int first = ThreadLocalRandom.current().nextInt(file.keys() - LIST_KEYS);
+                    connection.list(KeyFile.key(first), KeyFile.key(first + LIST_KEYS), LIST_KEYS);
+                });
+    }
+
+    private Speed measure(int seconds, Work request) throws Exception {
         Histogram micros = new ConcurrentHistogram(3);
         long start = System.nanoTime();
         long end = start + TimeUnit.SECONDS.toNanos(seconds);
         inAllClients(connection -> {
             for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-                String key = name(POPULARITY.scrambled(ThreadLocalRandom.current()));
-                if (writes) {
-                    connection.write(key, newValue());
-                } else {
-                    connection.read(key, VALUE_BYTES);
-                }
+                request.run(connection);
                 micros.recordValue((System.nanoTime() - sent) / 1_000);
             }
         });

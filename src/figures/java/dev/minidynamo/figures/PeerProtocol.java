@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.minidynamo.server.replication.HttpConnection;
 
+import org.springframework.util.StringUtils;
+
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
 import java.util.Base64;
 
 /** How {@link PeersIT} reads and writes in each store. A wrong answer is an exception. */
@@ -25,6 +30,13 @@ enum PeerProtocol {
                 @Override
                 public void read(String key, int length) throws IOException {
                     require(exchange("GET /kv/" + key, "").length() == length, key);
+                }
+
+                @Override
+                public void list(String start, String end, int keys) throws IOException {
+                    requireValues(
+                            keys,
+                            fetch(port, "/kv?values=true&start=" + start + "&end=" + end, ""));
                 }
             };
         }
@@ -50,7 +62,15 @@ enum PeerProtocol {
                 public void read(String key, int length) throws IOException {
                     String answer =
                             exchange("POST /v3/kv/range", "{\"key\":\"" + base64(key) + "\"}");
-                    require(answer.contains("\"value\""), answer);
+                    requireValues(1, answer);
+                }
+
+                @Override
+                public void list(String start, String end, int keys) throws IOException {
+                    String range =
+                            "{\"key\":\"%s\",\"range_end\":\"%s\"}"
+                                    .formatted(base64(start), base64(end));
+                    requireValues(keys, fetch(port, "/v3/kv/range", range));
                 }
             };
         }
@@ -100,6 +120,11 @@ enum PeerProtocol {
         void write(String key, String value) throws IOException;
 
         void read(String key, int length) throws IOException;
+
+        /** Lists a range with its values. */
+        default void list(String start, String end, int keys) throws IOException {
+            throw new UnsupportedOperationException("the keys of this store have no order");
+        }
     }
 
     abstract Connection connect(int port) throws IOException;
@@ -133,8 +158,25 @@ enum PeerProtocol {
         }
     }
 
+    /** Uses the JDK's client, because etcd sends a long answer in chunks. */
+    private static String fetch(int port, String target, String body) throws IOException {
+        URLConnection http =
+                URI.create("http://" + HOST + ":" + port + target).toURL().openConnection();
+        if (!body.isEmpty()) {
+            http.setDoOutput(true);
+            http.getOutputStream().write(body.getBytes(US_ASCII));
+        }
+        try (InputStream answer = http.getInputStream()) {
+            return new String(answer.readAllBytes(), US_ASCII);
+        }
+    }
+
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(US_ASCII));
+    }
+
+    private static void requireValues(int count, String json) throws IOException {
+        require(StringUtils.countOccurrencesOf(json, "\"value\":") == count, json);
     }
 
     private static void require(boolean right, String detail) throws IOException {

@@ -43,6 +43,7 @@ class PeersIT {
     private static final int SECONDS = 6;
     private static final int WARM_UP_SECONDS = 60;
     private static final int IMPORTED_KEYS = 100_000;
+    private static final int LISTED_KEYS = 1_000_000;
     private static final int ETCD_TRANSACTION = 128;
 
     /** After the first start of a version, its classes are recorded in the background. */
@@ -115,13 +116,36 @@ class PeersIT {
         }
     }
 
+    @Test
+    void shortRangesAreListedAmongAMillionKeys() throws Exception {
+        KeyFile file = KeyFile.write(folder, LISTED_KEYS);
+        PeerLoad ours = miniDynamo().load;
+        PeerLoad etcd = etcd().load;
+        file.importTo("http://" + HOST + ":" + ours.ports().getFirst());
+        storeInEtcd("http://" + HOST + ":" + etcd.ports().getFirst(), LISTED_KEYS);
+        ours.measureLists(file, WARM_UP_SECONDS);
+        for (int round = 0; round < ROUNDS; round++) {
+            MEDIANS.add(
+                    "our lists beside etcd",
+                    listsPerSecond("Mini Dynamo", ours, file) / listsPerSecond("etcd", etcd, file));
+        }
+    }
+
+    private static double listsPerSecond(String name, PeerLoad load, KeyFile file)
+            throws Exception {
+        Speed speed = load.measureLists(file, SECONDS);
+        MEDIANS.add(name + ", lists per second", speed.perSecond());
+        MEDIANS.add(name + ", p99 of lists in ms", speed.p99Millis());
+        return speed.perSecond();
+    }
+
     /** Both stores start empty and cold. etcd gets its largest transactions, from four clients. */
     @RepeatedTest(ROUNDS)
     void manyKeysAreImportedAndExported() throws Exception {
         KeyFile file = KeyFile.write(folder, IMPORTED_KEYS);
         String etcd = "http://" + HOST + ":" + etcd().load.ports().getFirst();
         long start = System.nanoTime();
-        storeInEtcd(etcd);
+        storeInEtcd(etcd, IMPORTED_KEYS);
         long stored = System.nanoTime();
         Path etcdctl = ExternalProgram.ETCD.require().resolveSibling("etcdctl");
         KeyFile.finish(
@@ -148,13 +172,12 @@ class PeersIT {
         MEDIANS.add("time of our " + command + " beside etcd", ours / etcd);
     }
 
-    private static void storeInEtcd(String url) throws Exception {
+    private static void storeInEtcd(String url, int keys) throws Exception {
         NodeClient http = NodeClient.ofCommand(null);
         Base64.Encoder base64 = Base64.getEncoder();
         List<Callable<Integer>> transactions = new ArrayList<>();
-        for (int first = 0; first < IMPORTED_KEYS; first += ETCD_TRANSACTION) {
-            IntStream numbers =
-                    IntStream.range(first, Math.min(IMPORTED_KEYS, first + ETCD_TRANSACTION));
+        for (int first = 0; first < keys; first += ETCD_TRANSACTION) {
+            IntStream numbers = IntStream.range(first, Math.min(keys, first + ETCD_TRANSACTION));
             transactions.add(() -> {
                 String puts =
                         numbers.mapToObj(i ->
