@@ -19,41 +19,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Calls the program: arguments in, exit status and words out. */
-abstract class CommandLineFixture {
+public abstract class CommandLineFixture {
 
-    final StringWriter out = new StringWriter();
-    final StringWriter err = new StringWriter();
+    protected final StringWriter out = new StringWriter();
+    protected final StringWriter err = new StringWriter();
 
-    @TempDir Path folder;
+    @TempDir protected Path folder;
 
     private final InputStream input = System.in;
     private String jar;
 
     /** The input of a test's process belongs to the build, which never ends it. */
     @BeforeEach
-    void typeNothing() {
+    protected void typeNothing() {
         System.setIn(InputStream.nullInputStream());
     }
 
     @AfterEach
-    void giveTheInputBack() {
+    protected void giveTheInputBack() {
         System.setIn(input);
     }
 
     /** The integration tests are told of their jar by a property that would be no setting. */
     @BeforeEach
-    void hideTheJar() {
+    protected void hideTheJar() {
         jar = System.clearProperty("dynamo.jar");
     }
 
     @AfterEach
-    void showTheJar() {
+    protected void showTheJar() {
         if (jar != null) {
             System.setProperty("dynamo.jar", jar);
         }
     }
 
-    int run(String... arguments) {
+    protected int run(String... arguments) {
         CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class, arguments);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
@@ -75,7 +75,7 @@ abstract class CommandLineFixture {
         return "--config=" + file;
     }
 
-    void assertOneSentence(String sentence) {
+    protected void assertOneSentence(String sentence) {
         assertThat(err.toString()).isEqualTo("mini-dynamo: " + sentence + System.lineSeparator());
     }
 }

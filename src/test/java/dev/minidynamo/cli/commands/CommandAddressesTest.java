@@ -1,10 +1,11 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.cli.launch.CommandLineFixture;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

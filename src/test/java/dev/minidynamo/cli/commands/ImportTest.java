@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.cli.launch.CommandLineFixture;
 import dev.minidynamo.client.bulk.KeyExport;
 
 import org.junit.jupiter.api.Tag;

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import tools.jackson.databind.json.JsonMapper;
 

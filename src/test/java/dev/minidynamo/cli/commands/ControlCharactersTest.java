@@ -1,8 +1,9 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.cli.launch.CommandLineFixture;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,10 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.cli.launch.CommandLineFixture;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.protocol.Reply;

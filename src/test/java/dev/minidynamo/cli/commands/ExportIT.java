@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.api.KeyLimits;
+import dev.minidynamo.cli.launch.CommandLineFixture;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;

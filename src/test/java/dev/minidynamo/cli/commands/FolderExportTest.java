@@ -1,7 +1,8 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.cli.launch.CommandLineFixture;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Cell;
