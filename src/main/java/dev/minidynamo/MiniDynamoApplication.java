@@ -1,8 +1,8 @@
 package dev.minidynamo;
 
-import dev.minidynamo.cli.launch.DashboardProcessConfiguration;
-import dev.minidynamo.cli.launch.MainCommand;
-import dev.minidynamo.cli.launch.NodeApplication;
+import dev.minidynamo.cli.servers.DashboardProcessConfiguration;
+import dev.minidynamo.cli.servers.MainCommand;
+import dev.minidynamo.cli.servers.NodeApplication;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.cli.launch.NodeApplication;
-import dev.minidynamo.cli.launch.NodeTestSetup;
+import dev.minidynamo.cli.servers.NodeApplication;
+import dev.minidynamo.cli.servers.NodeTestSetup;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.runtime.EventLoop;

@@ -3,7 +3,7 @@ package dev.minidynamo.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.minidynamo.cli.launch.CommandErrorPrinter;
+import dev.minidynamo.cli.servers.CommandErrorPrinter;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 

@@ -23,7 +23,7 @@ import java.util.List;
  * arguments and in output. Different keys could then become the same key. For Windows, see {@link
  * WindowsArguments}.
  */
-final class ArgumentCharsetDecoder {
+public final class ArgumentCharsetDecoder {
 
     /**
      * The name of the system property with the process id of the launcher. The launcher has its own
@@ -36,7 +36,7 @@ final class ArgumentCharsetDecoder {
     private ArgumentCharsetDecoder() {}
 
     /** Returns the arguments as they were typed. */
-    static String[] typed(String... arguments) {
+    public static String[] typed(String... arguments) {
         Charset locale =
                 Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);
         if (OperatingSystem.CURRENT == OperatingSystem.WINDOWS && arguments.length > 0) {
@@ -105,7 +105,7 @@ final class ArgumentCharsetDecoder {
     }
 
     /** Returns a writer in the locale's encoding, or in UTF-8 if the locale's encoding is ASCII. */
-    static PrintWriter writer(PrintStream stream) {
+    public static PrintWriter writer(PrintStream stream) {
         Charset charset = stream.charset();
         boolean plain = charset.equals(StandardCharsets.US_ASCII);
         return new PrintWriter(

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * PATH}. That one could be too old. {@code Launcher} would then start the node as another process,
  * and this process would control only the launcher.
  */
-final class NodeCommandLine {
+public final class NodeCommandLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
 
@@ -70,7 +70,7 @@ final class NodeCommandLine {
 
     private NodeCommandLine() {}
 
-    static List<String> ofThisProgram(@Nullable String givenHeap, List<String> arguments) {
+    public static List<String> ofThisProgram(@Nullable String givenHeap, List<String> arguments) {
         String heap = givenHeap == null ? heapOn(machineBytes()) : givenHeap;
         List<String> command = new ArrayList<>();
         command.add(java());
@@ -85,6 +85,14 @@ final class NodeCommandLine {
                         UnpackedProgramLoader.classPath()));
         command.addAll(arguments);
         return command;
+    }
+
+    /** Creates the {@link JvmClassCache} of this program in the background, for later commands. */
+    public static void createClassCacheLater() {
+        Path jar = UnpackedProgramCache.unpackedJar(UnpackedProgramLoader.originalClassPath());
+        if (jar != null) {
+            new JvmClassCache(jar).createLater();
+        }
     }
 
     static String java() {

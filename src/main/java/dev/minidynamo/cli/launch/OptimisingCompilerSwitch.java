@@ -13,12 +13,12 @@ import javax.management.ObjectName;
  * of the start, while the nodes need that time too. In an import or export it would take half.
  * Users start these processes with {@code java -jar}, so no option can switch it off.
  */
-final class OptimisingCompilerSwitch {
+public final class OptimisingCompilerSwitch {
 
     private OptimisingCompilerSwitch() {}
 
     /** Leaves this process to the quick compiler, with a compiler directive (JEP 165). */
-    static void disable() {
+    public static void disable() {
         try {
             Path directive = Files.createTempFile("mini-dynamo-", ".json");
             directive.toFile().deleteOnExit(); // another thread may end the process meanwhile

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 /**
  * Loads a server from the unpacked program in {@link UnpackedProgramCache}. Other commands end
  * soon, so they run from the original.
+ *
+ * <p>The full name of this class must stay: a running dashboard restarts its nodes from a newer jar
+ * only if it finds this class there.
  */
-final class UnpackedProgramLoader {
+public final class UnpackedProgramLoader {
     static final String APPLICATION = "dev.minidynamo.MiniDynamoApplication";
 
     private static final String CLASS_PATH = "java.class.path";
@@ -40,7 +43,7 @@ final class UnpackedProgramLoader {
                 .invoke(null, (Object) args);
     }
 
-    static boolean startsServer(String... args) {
+    public static boolean startsServer(String... args) {
         return Stream.of(args).noneMatch(HELP_FLAGS::contains)
                 && (args.length == 0
                         || args[0].startsWith("-")

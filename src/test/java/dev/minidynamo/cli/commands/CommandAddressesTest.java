@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;

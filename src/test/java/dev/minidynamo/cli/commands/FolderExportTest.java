@@ -2,7 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Cell;

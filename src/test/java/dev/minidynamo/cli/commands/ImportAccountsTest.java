@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.store.model.Cell;
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.client.bulk.KeyExport;
 
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,7 @@ package dev.minidynamo.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
-import dev.minidynamo.cli.launch.CommandLineFixture;
+import dev.minidynamo.cli.servers.CommandLineFixture;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.MiniDynamoApplication;
+import dev.minidynamo.cli.servers.MainCommand;
 
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,6 +3,8 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.MiniDynamoApplication;
+import dev.minidynamo.cli.servers.AbstractServerCommand;
+import dev.minidynamo.cli.servers.MainCommand;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

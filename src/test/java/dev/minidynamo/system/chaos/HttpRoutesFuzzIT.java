@@ -106,7 +106,7 @@ class HttpRoutesFuzzIT {
 
     @Test
     void ofAnAgent() throws Exception {
-        fuzz(agentPort, routes(List.of("cli.launch"), "/actuator/metrics/**"));
+        fuzz(agentPort, routes(List.of("cli.servers"), "/actuator/metrics/**"));
         assertClean("agent.log");
     }
 

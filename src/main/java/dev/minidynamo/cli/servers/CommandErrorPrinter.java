@@ -1,0 +1,214 @@
+package dev.minidynamo.cli.servers;
+
+import dev.minidynamo.cli.commands.TerminalText;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.server.config.SpellingSuggester;
+import dev.minidynamo.store.storage.ForeignDirectoryException;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.PlaceholderResolutionException;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+import java.io.FileNotFoundException;
+import java.io.PrintWriter;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reports why a command failed. Prints an expected reason, such as an error on the command line, as
+ * one sentence. Prints a bug with its stack trace.
+ */
+public final class CommandErrorPrinter
+        implements IExecutionExceptionHandler,
+                IParameterExceptionHandler,
+                SpringBootExceptionReporter {
+
+    /** The system property that pom.xml sets for {@code spring-boot:run}. */
+    static final String RUN_BY_MAVEN = "run-by-maven";
+
+    private static final Pattern LAST_FLAG = Pattern.compile("(?s).*(--[a-z][\\w./:=-]*\\w)");
+
+    /** A variable that is often meant for another program. */
+    private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
+
+    /** Suppresses Spring's own report of a failure that has an expected reason. */
+    @Override
+    public boolean reportException(Throwable failure) {
+        return expected(failure) != null;
+    }
+
+    @Override
+    public int handleExecutionException(
+            Exception failure, CommandLine command, ParseResult parsed) {
+        return print(failure, command.getErr());
+    }
+
+    /** Reports a failure, and returns the exit status. */
+    static int print(Exception failure, PrintWriter err) {
+        CommandException expected = expected(failure);
+        if (expected != null) {
+            printSentence(expected.sentence(), err);
+        } else {
+            failure.printStackTrace(err);
+            err.flush();
+        }
+        return expected == null ? CommandException.UNAVAILABLE : expected.exitStatus();
+    }
+
+    private static void printSentence(String sentence, PrintWriter err) {
+        err.println("mini-dynamo: " + TerminalText.escape(withMaven(sentence)));
+    }
+
+    /** Adds to advice that names a flag how to pass it if Maven runs the program. */
+    static String withMaven(String advice) {
+        return Boolean.getBoolean(RUN_BY_MAVEN)
+                ? withMaven(advice, OperatingSystem.CURRENT)
+                : advice;
+    }
+
+    static String withMaven(String advice, OperatingSystem system) {
+        Matcher flag = LAST_FLAG.matcher(advice);
+        // Without the quotes, PowerShell splits the argument at its first dot.
+        return flag.lookingAt()
+                ? "%s With Maven: %s spring-boot:run \"-Dspring-boot.run.arguments=%s\""
+                        .formatted(advice, system.mavenWrapper(), flag.group(1))
+                : advice;
+    }
+
+    @Override
+    public int handleParseException(ParameterException error, String[] arguments) {
+        printSentence(sentence(error), error.getCommandLine().getErr());
+        return CommandException.USAGE;
+    }
+
+    private static String sentence(ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        if (error instanceof UnmatchedArgumentException unmatched) {
+            return unknown(command, unmatched.getUnmatched().getFirst());
+        }
+        if (error.getCause() instanceof IllegalArgumentException e) {
+            String flag = ((OptionSpec) error.getArgSpec()).longestName().substring(2);
+            String accepted = String.valueOf(e.getMessage());
+            return CommandException.invalidValue(flag, error.getValue(), accepted).sentence();
+        }
+        String message = String.valueOf(error.getMessage()).strip().replaceFirst("\\.$", "");
+        return message + "; see " + command.getCommandSpec().qualifiedName() + " --help.";
+    }
+
+    private static String unknown(CommandLine command, String argument) {
+        String name = command.getCommandSpec().qualifiedName();
+        if (!argument.startsWith("-")) {
+            List<String> commands =
+                    command.getSubcommands().values().stream()
+                            .map(CommandLine::getCommandSpec)
+                            .filter(spec -> !spec.usageMessage().hidden())
+                            .map(CommandLine.Model.CommandSpec::name)
+                            .toList();
+            return commands.isEmpty()
+                    ? "unexpected argument \"" + argument + "\"; see " + name + " --help."
+                    : "unknown command \"%s\"; the commands are %s."
+                            .formatted(argument, String.join(", ", commands));
+        }
+        String flag = argument.split("=", 2)[0];
+        List<String> flags =
+                command.getCommandSpec().options().stream()
+                        .filter(option -> !option.hidden())
+                        .flatMap(option -> Stream.of(option.names()))
+                        .filter(known -> known.startsWith("--"))
+                        .map(known -> known.substring(2))
+                        .toList();
+        return "unknown flag "
+                + flag
+                + SpellingSuggester.nearest(flag.replaceFirst("^-+", ""), flags)
+                        .map(near -> "; did you mean --" + near + "?")
+                        .orElse("; see " + name + " --help.");
+    }
+
+    /**
+     * Searches the causes of a failure for an expected reason, and returns it with a sentence for
+     * users. Returns null if there is none; the failure is then a bug.
+     */
+    public static @Nullable CommandException expected(Throwable failure) {
+        CommandException expected = null;
+        for (Throwable e = failure; e != null && expected == null; e = e.getCause()) {
+            expected = e instanceof CommandException itself ? itself : toCommandException(e);
+        }
+        return expected;
+    }
+
+    private static @Nullable CommandException toCommandException(Throwable reason) {
+        if (reason instanceof PortInUseException taken) {
+            String port = String.valueOf(taken.getPort());
+            boolean management = port.equals(System.getenv(MANAGEMENT_PORT));
+            return new CommandException(
+                    CommandException.UNAVAILABLE,
+                    "port %s%s is in use by another program."
+                            .formatted(port, management ? " (" + MANAGEMENT_PORT + ")" : ""));
+        }
+        String sentence =
+                switch (reason) {
+                    case ForeignDirectoryException e -> e.getMessage();
+                    case PlaceholderResolutionException e ->
+                            "application.yaml uses " + e.getPlaceholder() + ", which is not set.";
+                    case MarkedYAMLException e ->
+                            "application.yaml is not valid YAML: "
+                                    + e.getProblem()
+                                    + describePosition(e)
+                                    + ".";
+                    case BindException e when isRefusedValue(e) ->
+                            "%s is not valid: %s."
+                                    .formatted(
+                                            e.getName(),
+                                            NestedExceptionUtils.getMostSpecificCause(e)
+                                                    .getMessage());
+                    case CharacterCodingException _ -> "application.yaml is not UTF-8.";
+                    case InvalidPathException e -> invalidPath(e, OperatingSystem.CURRENT);
+                    case FileNotFoundException e ->
+                            "a file cannot be read: " + e.getMessage() + ".";
+                    case FileSystemException e -> "a file operation failed: " + e + ".";
+                    default -> null;
+                };
+        return sentence == null ? null : new CommandException(sentence);
+    }
+
+    static String invalidPath(InvalidPathException e, OperatingSystem system) {
+        String advice =
+                system.encodesPathsByLocale()
+                        ? "; if the locale does not support its characters, set LC_ALL=C.UTF-8"
+                        : "";
+        return "the path \"%s\" is not valid (%s)%s."
+                .formatted(e.getInput(), e.getReason(), advice);
+    }
+
+    /** Whether Spring has refused the value of a property, and no cause has a better sentence. */
+    private static boolean isRefusedValue(BindException e) {
+        Throwable cause = e.getCause();
+        return cause != null && expected(cause) == null;
+    }
+
+    private static String describePosition(MarkedYAMLException e) {
+        Mark mark = e.getProblemMark();
+        return mark == null
+                ? ""
+                : " at line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
+    }
+}

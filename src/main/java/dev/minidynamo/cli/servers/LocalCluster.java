@@ -1,0 +1,215 @@
+package dev.minidynamo.cli.servers;
+
+import dev.minidynamo.cli.servers.DashboardProcessConfiguration.Startup;
+import dev.minidynamo.cli.setup.SpringApplicationSetup;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.NewNodePlanner;
+import dev.minidynamo.dashboard.process.NodeLaunchSpec;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * A whole cluster on this machine: one process per node, and the dashboard in this process. After a
+ * restart, the cluster has the same nodes as before. Users can add nodes on the dashboard.
+ */
+final class LocalCluster implements NewNodePlanner {
+
+    private final NodeProcessLauncher launcher;
+    private final Settings settings;
+    private final ClusterConfig configuredCluster;
+    private final NodeDataFolders folders;
+
+    LocalCluster(NodeProcessLauncher launcher, Settings settings, ClusterConfig configuredCluster) {
+        this.launcher = launcher;
+        this.settings = settings;
+        this.configuredCluster = configuredCluster;
+        this.folders = folders(settings);
+    }
+
+    static void run(Class<?> dashboard, CommandLineFlags flags) {
+        ApplicationContext context =
+                SpringApplicationSetup.run(
+                        dashboard,
+                        flags,
+                        /* wholeCluster= */ true,
+                        (settings, application) -> prepare(flags, settings, application));
+        NodeProcessLauncher nodes =
+                Objects.requireNonNull(context.getBean(Startup.class).launcher());
+        nodes.awaitUp();
+        announce(nodes, context);
+    }
+
+    private static Startup prepare(
+            CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
+        if (!settings.join().isEmpty()) {
+            throw new CommandException(
+                    "--join is for a single node; also give its name, such as --id=n4.");
+        }
+        folders(settings).requireUnused();
+        boolean oldName =
+                EmptyClusterVariable.keepOldName(
+                        context.getEnvironment(), name -> folders(settings).hasDataOf(name));
+        ClusterConfig file = read(settings, context.getEnvironment());
+        ClusterConfig members = lastMembers(settings, file);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        oldName ? flags.with(EmptyClusterVariable.FLAG) : flags, settings, members);
+        NodeClient http =
+                AbstractServerCommand.nodeClient(
+                        settings, DashboardCommand.listen(settings, "the dashboard", context));
+        LocalCluster local = new LocalCluster(nodes, settings, file);
+        local.planAll(members);
+        folders(settings).update(members);
+        return new Startup(members, http, nodes.start(http, local), nodes);
+    }
+
+    private static void announce(NodeProcessLauncher nodes, ApplicationContext context) {
+        ClusterConfig cluster = context.getBean(ClusterConfig.class);
+        Settings settings = context.getBean(Settings.class);
+        String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
+        int size = cluster.nodes().size();
+        nodes.print(
+                "",
+                "Cluster \""
+                        + cluster.cluster()
+                        + "\" is up: "
+                        + size
+                        + " nodes, "
+                        + quorums
+                        + ".");
+        for (ClusterConfig.Member node : cluster.nodes()) {
+            nodes.print("  " + node.id() + "  " + settings.url(node.address()));
+        }
+        nodes.print("Dashboard: " + DashboardCommand.url(context), "Ctrl-C stops everything.", "");
+        if (NodesFile.isDefault(settings.config())) {
+            nodes.print(
+                    "Data folder: " + folders(settings).root().toAbsolutePath(),
+                    CommandErrorPrinter.withMaven(
+                            "For another number of nodes, use --nodes=5. To configure more, run the"
+                                    + " command init and edit nodes.json."),
+                    "");
+        }
+    }
+
+    static NodeDataFolders folders(Settings settings) {
+        return new NodeDataFolders(Path.of(Objects.requireNonNullElse(settings.dataDir(), "data")));
+    }
+
+    /**
+     * Returns the cluster in nodes.json, or a default cluster if the file is missing. Changes of
+     * the members that users have made are not included; see {@link #lastMembers}. The default
+     * cluster has as many nodes as the flag {@code --nodes} says. Without the flag, it has as many
+     * as at the last start, or three if this is the first start or if users have changed the
+     * members.
+     */
+    static ClusterConfig read(Settings settings, ConfigurableEnvironment environment) {
+        Membership last = folders(settings).newestRing(DefaultCluster.NAME);
+        return NodesFile.read(
+                settings,
+                last != null && last.ofFiles() ? last.config().nodes().size() : DefaultCluster.SIZE,
+                environment);
+    }
+
+    /**
+     * Returns the cluster with the members that it had when it last ran: the nodes in nodes.json,
+     * unless users have added or removed members.
+     */
+    static ClusterConfig lastMembers(Settings settings, ClusterConfig file) {
+        Membership last = folders(settings).newestRing(file.cluster());
+        if (last == null) {
+            return file;
+        }
+        int nodes = last.config().nodes().size();
+        Integer requestedSize = settings.clusterSize();
+        if (requestedSize != null
+                && (last.ofFiles() ? requestedSize < nodes : requestedSize != nodes)) {
+            throw new CommandException(
+                    "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
+                            .formatted(folders(settings).root().toAbsolutePath(), nodes));
+        }
+        folders(settings).requireNoDataLeftOut(last, file);
+        return last.ofFiles() ? file : folders(settings).members(last, file);
+    }
+
+    /**
+     * Plans the processes of the members that run on this machine: those in nodes.json, and others
+     * that have a data folder here. All other members are started elsewhere.
+     */
+    void planAll(ClusterConfig members) {
+        for (Member node : members.nodes()) {
+            if (configuredCluster.ids().contains(node.id())) {
+                launcher.add(plan(node, sizeFlag()));
+            } else if (Files.exists(folders.of(node.id()))) {
+                launcher.add(plan(node, joinFlag(members)));
+            }
+        }
+    }
+
+    /** Returns the flag with the size of the default cluster, or none if a file has the nodes. */
+    private List<String> sizeFlag() {
+        return NodesFile.isDefault(settings.config())
+                ? List.of("--nodes=" + configuredCluster.nodes().size())
+                : List.of();
+    }
+
+    /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
+    private static List<String> joinFlag(ClusterConfig members) {
+        return List.of(
+                members.nodes().stream()
+                        .map(Member::address)
+                        .collect(Collectors.joining(",", "--join=", "")));
+    }
+
+    private NodeLaunchSpec plan(Member node, List<String> cluster) {
+        return launcher.plan(
+                node,
+                HostPort.parse(node.address()),
+                folders.of(node.id()),
+                cluster,
+                !Boolean.FALSE.equals(settings.faultInjection()));
+    }
+
+    @Override
+    public NodeLaunchSpec plan(ClusterConfig members, NodeId name) {
+        try {
+            folders.clear(name);
+        } catch (IOException e) {
+            throw new ControlException(folders.of(name) + " could not be cleared: " + e, e);
+        }
+        HostPort address = HostPort.nextFreeAfter(members.nodes());
+        if (address == null) {
+            throw new ControlException("There is no free port above those of the cluster.");
+        }
+        return plan(new Member(name, address.toString(), "", null), joinFlag(members));
+    }
+
+    @Override
+    public NodeId nextName(ClusterConfig members) {
+        for (int i = members.nodes().size() + 1; ; i++) {
+            NodeId name = new NodeId("n" + i);
+            if (!members.ids().contains(name) && folders.isFree(name)) {
+                return name;
+            }
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package dev.minidynamo.cli.servers;
+
+import dev.minidynamo.cli.commands.BenchCommand;
+import dev.minidynamo.cli.commands.DeleteCommand;
+import dev.minidynamo.cli.commands.ExplainCommand;
+import dev.minidynamo.cli.commands.ExportCommand;
+import dev.minidynamo.cli.commands.GetCommand;
+import dev.minidynamo.cli.commands.ImportCommand;
+import dev.minidynamo.cli.commands.ListCommand;
+import dev.minidynamo.cli.commands.NodesCommand;
+import dev.minidynamo.cli.commands.PutCommand;
+import dev.minidynamo.cli.commands.ScenarioCommand;
+import dev.minidynamo.cli.commands.StatusCommand;
+import dev.minidynamo.cli.launch.ArgumentCharsetDecoder;
+import dev.minidynamo.cli.launch.OptimisingCompilerSwitch;
+import dev.minidynamo.cli.launch.UnpackedProgramLoader;
+import dev.minidynamo.dashboard.process.NonBlockingStdout;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.DurationParser;
+import dev.minidynamo.server.config.FlagDefinitions;
+
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+import java.security.Security;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The command line. Without a command, runs one node if {@code --id} is given, or else a whole
+ * cluster.
+ */
+@Command(
+        name = "mini-dynamo",
+        description = {
+            "A replicated key-value store, modelled on Amazon's Dynamo.",
+            "",
+            "Without a command, runs a whole cluster on this machine: the nodes in nodes.json, or"
+                    + " three nodes if there is no such file. The dashboard is on"
+                    + " http://localhost:8080. With --id, runs a single node."
+        },
+        footer = {
+            "",
+            "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
+                + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
+                + " and the environment over the file."
+        })
+public final class MainCommand extends AbstractServerCommand {
+
+    /** The commands, in the order of the help. */
+    private static final List<Class<?>> COMMANDS =
+            List.of(
+                    AgentCommand.class,
+                    DashboardCommand.class,
+                    InitCommand.class,
+                    PutCommand.class,
+                    GetCommand.class,
+                    DeleteCommand.class,
+                    ExplainCommand.class,
+                    ListCommand.class,
+                    ExportCommand.class,
+                    ImportCommand.class,
+                    StatusCommand.class,
+                    NodesCommand.class,
+                    ScenarioCommand.class,
+                    LessonsCommand.class,
+                    BenchCommand.class,
+                    AutoComplete.GenerateCompletion.class);
+
+    /** The arguments that start a node or the lessons alone. */
+    private static final Pattern NEEDS_OPTIMISING_COMPILER =
+            Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
+
+    /** The Spring application of the dashboard. */
+    final Class<?> dashboard;
+
+    private MainCommand(Class<?> dashboard) {
+        this.dashboard = dashboard;
+    }
+
+    /** Runs a command, and then ends the process unless the command has started a server. */
+    public static void run(Class<?> dashboard, String... args) {
+        // The texts are English, so numbers must be formatted in English too.
+        Locale.setDefault(Locale.ENGLISH);
+        int status = execute(dashboard, args);
+        if (status != RUNNING) {
+            if (!UnpackedProgramLoader.startsServer(args)) {
+                stopHttpClients();
+            }
+            System.exit(status);
+        } else if (Boolean.getBoolean("ends-when-up")) {
+            // JvmClassCache and the Dockerfile set this. At the exit, Java lists the loaded
+            // classes.
+            System.exit(0);
+        }
+    }
+
+    /**
+     * Ends the thread with which each of Java's HTTP clients waits for the network. It waits in
+     * native code, and Java delays its exit by 0.3 seconds for such a thread.
+     */
+    private static void stopHttpClients() {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .forEach(Thread::interrupt);
+    }
+
+    /** Whether the command moves many keys, and so competes for the processor with local nodes. */
+    private static boolean mostlyWaitsForNodes(String... args) {
+        return args[0].matches("import|export|list")
+                && Stream.of(args).noneMatch(arg -> arg.startsWith("--data-dir"));
+    }
+
+    /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
+    private static int execute(Class<?> dashboard, String... args) {
+        if (UnpackedProgramLoader.startsServer(args)) {
+            NonBlockingStdout.install();
+            // Spring Boot's devtools would call main again, with Spring's arguments instead of
+            // ours, while the nodes of the first call still have their ports.
+            System.setProperty("spring.devtools.restart.enabled", "false");
+            // Without this, Java calls a restarted container at its old address for 30 seconds.
+            Security.setProperty("networkaddress.cache.ttl", "1");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+            if (Stream.of(args).noneMatch(NEEDS_OPTIMISING_COMPILER.asMatchPredicate())) {
+                OptimisingCompilerSwitch.disable();
+            }
+        } else if (mostlyWaitsForNodes(args)) {
+            Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
+        }
+        try {
+            return commandLine(dashboard, args)
+                    .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
+        } catch (CommandException e) {
+            return CommandErrorPrinter.print(e, ArgumentCharsetDecoder.writer(System.err));
+        }
+    }
+
+    @Override
+    void start(CommandLineFlags flags) {
+        if (flags.has("id")) {
+            NodeApplication.run(flags);
+        } else {
+            LocalCluster.run(dashboard, flags);
+        }
+    }
+
+    /** Does nothing. Exists only for old scripts that call this command. */
+    @Command(
+            name = "start-cache",
+            hidden = true,
+            mixinStandardHelpOptions = true,
+            description = "Does nothing.")
+    int startCache() {
+        return 0;
+    }
+
+    /** Returns the Picocli command line for these arguments, with our error messages. */
+    public static CommandLine commandLine(Class<?> dashboard, String... args) {
+        CommandLine line = new CommandLine(new MainCommand(dashboard));
+        commandsFor(args).forEach(line::addSubcommand);
+        new FlagDefinitions(line.getCommandSpec()).addClusterFlags();
+        line.getSubcommands().values().forEach(MainCommand::complete);
+        CommandErrorPrinter errorPrinter = new CommandErrorPrinter();
+        line.setParameterExceptionHandler(errorPrinter);
+        line.setExecutionExceptionHandler(errorPrinter);
+        line.setExecutionStrategy(parsed -> {
+            refuseWordsBeforeCommands(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
+        line.setOut(ArgumentCharsetDecoder.writer(System.out));
+        line.setErr(ArgumentCharsetDecoder.writer(System.err));
+        line.setUsageHelpAutoWidth(true);
+        Map<String, IHelpSectionRenderer> help = line.getHelpSectionMap();
+        help.put(
+                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                all -> all.description() + System.lineSeparator());
+        line.setHelpSectionMap(help);
+        line.registerConverter(Duration.class, DurationParser::parse);
+        line.setAllowSubcommandsAsOptionParameters(true); // as in --data-dir=export
+        line.setExpandAtFiles(false); // a key or a value may begin with an @
+        return line;
+    }
+
+    /**
+     * Returns only the command that the first argument names, because Picocli takes long to read
+     * the options of all. The help, error messages and the completion script need all.
+     */
+    private static List<Class<?>> commandsFor(String... args) {
+        for (Class<?> command : COMMANDS) {
+            if (args.length > 0
+                    && args[0].equals(command.getAnnotation(Command.class).name())
+                    && command != AutoComplete.GenerateCompletion.class) {
+                return List.of(command);
+            }
+        }
+        return COMMANDS;
+    }
+
+    /** Adds to a command what its annotations do not say. */
+    private static void complete(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        switch (spec.name()) {
+            case "agent" -> new FlagDefinitions(spec).addAgentFlags();
+            case "console" -> new FlagDefinitions(spec).addDashboardFlags();
+            case "simulate" -> new FlagDefinitions(spec).addLessonsFlags();
+            case "generate-completion" ->
+                    spec.usageMessage().description("Print a completion script for bash and zsh.");
+            default -> {}
+        }
+        // Only the servers accept Spring's flags, but Picocli may pass this property on.
+        command.setUnmatchedArgumentsAllowed(command.getCommand() instanceof AbstractServerCommand);
+    }
+
+    /** Only the last command of a line runs, so nothing would obey the words before its name. */
+    private static void refuseWordsBeforeCommands(ParseResult parsed) {
+        for (ParseResult before = parsed; before.hasSubcommand(); before = before.subcommand()) {
+            CommandSpec command = before.subcommand().commandSpec();
+            Optional<String> word =
+                    Stream.concat(
+                                    before.unmatched().stream(),
+                                    before.matchedOptions().stream()
+                                            .filter(option ->
+                                                    !option.usageHelp() && !option.versionHelp())
+                                            .map(option -> option.names()[0]))
+                            .findFirst();
+            if (word.isPresent()) {
+                String name = word.get().split("=", 2)[0];
+                throw new ParameterException(
+                        command.commandLine(),
+                        "%s stands before the command %s, but the command must come first"
+                                .formatted(name, command.name()));
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.minidynamo.cli.setup;
+
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.ManagementSettings;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.config.UnknownSettingsCheck;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Prepares a Spring application before its beans are created: reads and checks the {@link
+ * Settings}, chooses the port, and opens the data folder or starts the nodes. Errors then end the
+ * start early, in one sentence. The configuration class of each kind of process declares the
+ * results as beans.
+ */
+@FunctionalInterface
+public interface SpringApplicationSetup {
+
+    Logger LOG = LoggerFactory.getLogger(SpringApplicationSetup.class);
+
+    /** Returns the results, which become the bean {@code startup}, or null if there are none. */
+    @Nullable Record prepare(Settings settings, GenericApplicationContext context);
+
+    /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
+    static ApplicationContext run(
+            Class<?> application, CommandLineFlags flags, SpringApplicationSetup setup) {
+        return run(application, flags, /* wholeCluster= */ false, setup);
+    }
+
+    /** Does the same for a process that may run a whole cluster, which has other defaults. */
+    static ApplicationContext run(
+            Class<?> application,
+            CommandLineFlags flags,
+            boolean wholeCluster,
+            SpringApplicationSetup setup) {
+        SpringApplication spring = new SpringApplication(application);
+        spring.addInitializers(context -> {
+            ImageDefaults.addTo(context.getEnvironment(), flags, wholeCluster);
+            setup.initialize(context);
+        });
+        return spring.run(flags.asSpringArguments());
+    }
+
+    /** Prepares an application with this setup. */
+    default void initialize(ConfigurableApplicationContext application) {
+        GenericApplicationContext context = (GenericApplicationContext) application;
+        List<String> warnings =
+                new ArrayList<>(UnknownSettingsCheck.check(context.getEnvironment()));
+        Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
+        SecretLogFilter.install(settings);
+        ManagementSettings.allowComponentsOfOtherProcesses(context.getEnvironment());
+        context.getBeanFactory().registerSingleton("settings", settings);
+        warnings.addAll(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
+        String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
+        warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
+        warnings.addAll(SettingWarnings.ofUnused(settings, context.getEnvironment()));
+        warnings.addAll(ManagementSettings.unknownComponents(context.getEnvironment()));
+        if (!settings.supervised()) { // otherwise the parent process has shown them
+            warnings.forEach(LOG::warn);
+        }
+        Record startup = prepare(settings, context);
+        // Only now, so that the nodes which this process starts get the groups as they were given.
+        ManagementSettings.keepProbes(context.getEnvironment(), settings.id().isEmpty());
+        if (startup != null) {
+            context.getBeanFactory().registerSingleton("startup", startup);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What each server does before its beans exist: it reads and checks its settings, and chooses its
+ * address. Begin with {@code SpringApplicationSetup}.
+ */
+@NullMarked
+package dev.minidynamo.cli.setup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package dev.minidynamo.cli.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.MiniDynamoApplication;
+import dev.minidynamo.server.config.CommandLineFlags;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Calls the program: arguments in, exit status and words out. */
+public abstract class CommandLineFixture {
+
+    protected final StringWriter out = new StringWriter();
+    protected final StringWriter err = new StringWriter();
+
+    @TempDir protected Path folder;
+
+    private final InputStream input = System.in;
+    private String jar;
+
+    /** The input of a test's process belongs to the build, which never ends it. */
+    @BeforeEach
+    protected void typeNothing() {
+        System.setIn(InputStream.nullInputStream());
+    }
+
+    @AfterEach
+    protected void giveTheInputBack() {
+        System.setIn(input);
+    }
+
+    /** The integration tests are told of their jar by a property that would be no setting. */
+    @BeforeEach
+    protected void hideTheJar() {
+        jar = System.clearProperty("dynamo.jar");
+    }
+
+    @AfterEach
+    protected void showTheJar() {
+        if (jar != null) {
+            System.setProperty("dynamo.jar", jar);
+        }
+    }
+
+    protected int run(String... arguments) {
+        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class, arguments);
+        line.setOut(new PrintWriter(out));
+        line.setErr(new PrintWriter(err));
+        return line.execute(CommandLineFlags.normalise(arguments));
+    }
+
+    String cluster(String address) throws IOException {
+        return write("{\"id\":\"n1\",\"addr\":\"%s\"}".formatted(address));
+    }
+
+    String cluster(String address, String agent) throws IOException {
+        return write("{\"id\":\"n1\",\"addr\":\"%s\",\"agent\":\"%s\"}".formatted(address, agent));
+    }
+
+    String write(String node) throws IOException {
+        Path file = folder.resolve("nodes.json");
+        Files.writeString(
+                file, "{\"nodes\":[%s],\"vnodes\":1,\"n\":1,\"r\":1,\"w\":1}".formatted(node));
+        return "--config=" + file;
+    }
+
+    protected void assertOneSentence(String sentence) {
+        assertThat(err.toString()).isEqualTo("mini-dynamo: " + sentence + System.lineSeparator());
+    }
+}
