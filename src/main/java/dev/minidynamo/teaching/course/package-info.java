@@ -1,16 +1,26 @@
 /**
- * The course "Build your own Dynamo" (docs/course.md). A student extends {@code CourseNode}, and
- * for step 7 implements {@code CartNode}. These are the only public types here, and are released.
+ * The course "Build your own Dynamo" (docs/course.md). Read it in this order:
  *
- * <p>{@code CourseCommand} compiles the student's file, and all calls of its code go through {@code
- * StudentCodeInvoker}. {@code CourseGrader} looks for the shortest {@code CourseCheck} of each step
- * that fails, among {@code CourseScripts} and {@code CourseRandomRuns}. Most checks run actions on
- * a {@code CourseCluster}, while {@code CheckedCourseRequest} and {@code CourseStoredDataChecker}
- * watch the promises; in step 7, {@code CheckedCartRequest} and {@code CourseCartChecker} do.
- * {@code FailedCourseRunPrinter} describes a failed run in the terminal, and {@code
- * FailedCourseRunRecorder} for the player of the lessons.
+ * <ol>
+ *   <li>What a student uses: {@code CourseNode}, and {@code CartNode} for step 7. These are the
+ *       only public types here, and are released.
+ *   <li>The grading: {@code CourseCommand} starts {@code CourseGrader}, which looks for the
+ *       shortest {@code CourseCheck} of each {@code CourseStep} that fails, among {@code
+ *       CourseScripts} and {@code CourseRandomRuns}.
+ *   <li>The student's class: {@code StudentCompiler} compiles it, and all calls of its code go
+ *       through {@code StudentCodeInvoker}.
+ *   <li>The simulation: {@code CourseActionRunner} runs requests and faults on a {@code
+ *       CourseCluster}, which has a {@code CourseNetwork}, and a {@code CourseMachine} for each
+ *       node.
+ *   <li>The checks of each {@code CoursePromise}: {@code CheckedCourseRequest} and {@code
+ *       CourseStoredDataChecker}; in step 7, {@code CheckedCartRequest} and {@code
+ *       CourseCartChecker}.
+ *   <li>The reports: {@code FailedCourseRunPrinter} describes a failed run in the terminal, and
+ *       {@code FailedCourseRunRecorder} for the player of the lessons.
+ * </ol>
  *
- * <p>This package uses no library, so that {@code target/classes} is its whole class path.
+ * <p>These parts share a package, because they all use {@code CourseNode}, whose method {@code
+ * grade} uses them. They use no library, so that {@code target/classes} is their whole class path.
  */
 @NullMarked
 package dev.minidynamo.teaching.course;
