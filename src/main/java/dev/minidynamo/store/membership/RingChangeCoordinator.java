@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -194,15 +195,18 @@ public final class RingChangeCoordinator {
         gossip.exchange(
                 leader,
                 () -> {
-                    ownObjectionToJoin = voter.objectionToJoin(leader, next);
-                    onReply.accept(answer(ownObjectionToJoin));
+                    Optional<String> objection = voter.objectionToJoin(leader, next);
+                    ownObjectionToJoin = objection.orElse("");
+                    onReply.accept(answer(objection));
                 });
     }
 
-    private static Reply answer(String objection) {
-        return objection.isEmpty()
-                ? new Reply.Done()
-                : new Reply.Refused(Reason.UNSUPPORTED, objection);
+    private static Reply answer(Optional<String> objection) {
+        return objection.isPresent() ? refusal(objection.get()) : new Reply.Done();
+    }
+
+    private static Reply refusal(String objection) {
+        return new Reply.Refused(Reason.UNSUPPORTED, objection);
     }
 
     /**
@@ -236,7 +240,7 @@ public final class RingChangeCoordinator {
     private void lead(Membership next, boolean removal, Consumer<Reply> onReply) {
         Membership current = members();
         if (leading || next.epoch() != current.changes() + 1) {
-            onReply.accept(answer(OTHER_RING));
+            onReply.accept(refusal(OTHER_RING));
             return;
         }
         leading = true;
@@ -314,7 +318,7 @@ public final class RingChangeCoordinator {
         if (!objections.isEmpty()) {
             leading = false;
             gossip.notifyListeners(current);
-            onReply.accept(answer(String.join("; ", objections)));
+            onReply.accept(refusal(String.join("; ", objections)));
             return;
         }
         Membership outranking = next.outranking(current, highestPossibleEpoch);
@@ -330,15 +334,17 @@ public final class RingChangeCoordinator {
         leading = false;
         List<NodeId> others =
                 next.config().ids().stream().filter(member -> !member.equals(self)).toList();
-        Scheduler.forEach(others, gossip::exchange, () -> onReply.accept(answer(failureOf(next))));
+        Scheduler.forEach(others, gossip::exchange, () -> onReply.accept(outcomeOf(next)));
     }
 
-    private String failureOf(Membership next) {
+    private Reply outcomeOf(Membership next) {
         Membership current = members();
         if (current.epoch() < next.epoch()) {
-            return self + " could not write the new ring to its disk in time";
+            return refusal(self + " could not write the new ring to its disk in time");
         }
-        return Ring.fingerprintOf(current) == Ring.fingerprintOf(next) ? "" : OTHER_RING;
+        return Ring.fingerprintOf(current) == Ring.fingerprintOf(next)
+                ? new Reply.Done()
+                : refusal(OTHER_RING);
     }
 
     private static String objection(NodeId node, Reply reply) {
