@@ -10,7 +10,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +33,10 @@ import javax.net.ssl.TrustManager;
  */
 public final class TimeLimitedHttpClient {
 
+    /** The clients of this process. Java ends an unreferenced one, so they are held weakly. */
+    private static final Set<HttpClient> CLIENTS =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private final HttpClient plain;
 
     /** Created at its first use, because loading the trusted certificates delays a command. */
@@ -38,15 +45,29 @@ public final class TimeLimitedHttpClient {
     public TimeLimitedHttpClient(Duration connectTimeout, @Nullable SSLContext tls) {
         HttpClientLogFilter.install();
         this.plain =
-                builder(connectTimeout)
-                        .sslContext(unusedContext())
-                        .sslParameters(new SSLParameters())
-                        .build();
+                build(
+                        builder(connectTimeout)
+                                .sslContext(unusedContext())
+                                .sslParameters(new SSLParameters()));
         this.secure =
                 SingletonSupplier.of(() -> {
                     HttpClient.Builder builder = builder(connectTimeout);
-                    return (tls == null ? builder : builder.sslContext(tls)).build();
+                    return build(tls == null ? builder : builder.sslContext(tls));
                 });
+    }
+
+    /**
+     * Ends all clients before the process exits. Each has a thread that waits for the network in
+     * native code, and Java delays its exit by 0.3 seconds for such a thread.
+     */
+    public static void shutdownAll() {
+        CLIENTS.forEach(HttpClient::shutdownNow);
+    }
+
+    private static HttpClient build(HttpClient.Builder builder) {
+        HttpClient client = builder.build();
+        CLIENTS.add(client);
+        return client;
     }
 
     private static HttpClient.Builder builder(Duration connectTimeout) {

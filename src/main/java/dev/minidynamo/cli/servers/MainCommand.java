@@ -14,6 +14,7 @@ import dev.minidynamo.cli.commands.StatusCommand;
 import dev.minidynamo.cli.launch.ArgumentCharsetDecoder;
 import dev.minidynamo.cli.launch.OptimisingCompilerSwitch;
 import dev.minidynamo.cli.launch.UnpackedProgramLoader;
+import dev.minidynamo.client.TimeLimitedHttpClient;
 import dev.minidynamo.dashboard.process.NonBlockingStdout;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -97,7 +98,7 @@ public final class MainCommand extends AbstractServerCommand {
         int status = execute(dashboard, args);
         if (status != RUNNING) {
             if (!UnpackedProgramLoader.startsServer(args)) {
-                stopHttpClients();
+                TimeLimitedHttpClient.shutdownAll();
             }
             System.exit(status);
         } else if (Boolean.getBoolean("ends-when-up")) {
@@ -105,16 +106,6 @@ public final class MainCommand extends AbstractServerCommand {
             // classes.
             System.exit(0);
         }
-    }
-
-    /**
-     * Ends the thread with which each of Java's HTTP clients waits for the network. It waits in
-     * native code, and Java delays its exit by 0.3 seconds for such a thread.
-     */
-    private static void stopHttpClients() {
-        Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
-                .forEach(Thread::interrupt);
     }
 
     /** Whether the command moves many keys, and so competes for the processor with local nodes. */
