@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Repeats the requests of a {@link KeyClient} as {@link RetryRule} decides, and remembers what they
- * have shown about the servers and the link. Several threads may use it.
+ * Repeats the requests of a client as {@link RetryRule} decides, and remembers what they have shown
+ * about the servers and the link. Several threads may use it.
  */
 public final class Failover {
+
+    public static final String NO_NODE_ANSWERED = "no node answered";
 
     private final ClientRuntime runtime;
     private final Supplier<List<Server>> servers;
@@ -55,8 +57,26 @@ public final class Failover {
         Attempt sendTo(Server server) throws IOException;
     }
 
+    /**
+     * Asks the servers in their order, each at most once, and returns the first answer.
+     *
+     * @param summary begins the message of the {@link ClientException} if no server answers
+     */
+    public static ServerAnswer firstAnswer(
+            ClientRuntime runtime,
+            List<Server> servers,
+            Duration timeout,
+            String summary,
+            Sender sender) {
+        return new Failover(runtime, () -> servers, timeout, 1).untilDone(summary, sender);
+    }
+
     /** Returns the last answer; throws a {@link ClientException} if the last attempt has none. */
     ServerAnswer untilDone(Sender sender) {
+        return untilDone(NO_NODE_ANSWERED, sender);
+    }
+
+    private ServerAnswer untilDone(String summary, Sender sender) {
         Attempts attempts = new Attempts();
         Attempt last = attempts.send(sender);
         boolean earlierMayBeStored = false;
@@ -70,8 +90,9 @@ public final class Failover {
             throw indeterminate
                     ? new ClientException(
                             ClientException.Kind.INDETERMINATE,
-                            attempts.noAnswer().sentence() + " The write may have been stored")
-                    : attempts.noAnswer();
+                            attempts.noAnswer(summary).sentence()
+                                    + " The write may have been stored")
+                    : attempts.noAnswer(summary);
         }
         return indeterminate && !answer.ok() ? answer.asIndeterminate(earlierMayBeStored) : answer;
     }
@@ -133,9 +154,13 @@ public final class Failover {
         }
 
         public ClientException noAnswer() {
+            return noAnswer(NO_NODE_ANSWERED);
+        }
+
+        private ClientException noAnswer(String summary) {
             return new ClientException(
                     ClientException.Kind.UNREACHABLE,
-                    "no node answered"
+                    summary
                             + (problems.isEmpty()
                                     ? ""
                                     : ": " + String.join(", ", problems.values())));

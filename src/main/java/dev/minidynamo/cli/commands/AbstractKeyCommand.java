@@ -33,7 +33,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         boolean absent =
                 utf8(text).length > Key.MAX_BYTES
                         || send(KeyLine.get(utf8(text)), KeyQuery.NONE).status()
-                                == FailoverClient.NOT_FOUND;
+                                == CommandClient.NOT_FOUND;
         return absent ? unprintable : utf8(text);
     }
 

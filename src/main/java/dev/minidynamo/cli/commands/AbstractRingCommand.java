@@ -21,8 +21,8 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
     @Mixin final ClientOptions nodes = new ClientOptions();
     @Mixin final ClientOptions.Secret secret = new ClientOptions.Secret();
 
-    final FailoverClient client() {
-        return new FailoverClient(nodes.urls, nodes.timeout, secret.token());
+    final CommandClient client() {
+        return new CommandClient(nodes.urls, nodes.timeout, secret.token());
     }
 
     /**
@@ -56,7 +56,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
      * Asks a node for the current members. Returns an empty list if the answer does not contain
      * them.
      */
-    static List<MembersReport.Node> members(FailoverClient client) {
+    static List<MembersReport.Node> members(CommandClient client) {
         MembersReport ring = client.get(RING).as(MembersReport.class);
         return ring == null ? List.of() : ring.nodes();
     }
@@ -64,7 +64,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
     /**
      * Shows the progress of a change of the ring until all data has moved; returns the exit status.
      */
-    final int awaitMoved(FailoverClient client) throws InterruptedException {
+    final int awaitMoved(CommandClient client) throws InterruptedException {
         ProgressLine progress = progressLine();
         long partitions = 1;
         long keys = 1;

@@ -66,7 +66,7 @@ final class AddNodeCommand extends AbstractRingCommand {
         if (address == null) {
             requireSameCluster();
         }
-        FailoverClient client = client();
+        CommandClient client = client();
         if (dryRun && address == null) { // the plan does not depend on the address
             String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
             return printPlan(add(client, name, name + ":1"));
@@ -108,36 +108,35 @@ final class AddNodeCommand extends AbstractRingCommand {
      * Returns a client for the nodes that the dashboard lists in its answer. Older dashboards list
      * none; the client then uses the default nodes.
      */
-    private FailoverClient nodesOf(ServerAnswer response) {
+    private CommandClient nodesOf(ServerAnswer response) {
         List<String> urls =
                 response.json()
                         .path("addresses")
                         .valueStream()
                         .map(node ->
-                                FailoverClient.withSchemeOf(
+                                CommandClient.withSchemeOf(
                                         response.server().name(), node.asString()))
                         .toList();
-        return urls.isEmpty() ? client() : new FailoverClient(urls, nodes.timeout, secret.token());
+        return urls.isEmpty() ? client() : new CommandClient(urls, nodes.timeout, secret.token());
     }
 
-    private ServerAnswer add(FailoverClient client, String name, String nodeAddress) {
+    private ServerAnswer add(CommandClient client, String name, String nodeAddress) {
         Map<String, String> node = Map.of("id", name, "addr", nodeAddress, "zone", zone);
         NodeClient.Body body =
                 new NodeClient.Body(
                         "application/json", JsonMapper.shared().writeValueAsBytes(node));
         String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
-        return client.send(new FailoverClient.Call("POST", path, body));
+        return client.send(new CommandClient.Call("POST", path, body));
     }
 
     /** Returns the given name, or else asks the node at {@code nodeAddress} for its name. */
-    private String name(FailoverClient client, String nodeAddress) {
+    private String name(CommandClient client, String nodeAddress) {
         if (!id.isEmpty()) {
             return id;
         }
         try {
-            String url = FailoverClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
-            ServerAnswer response =
-                    client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
+            String url = CommandClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
+            ServerAnswer response = client.sendTo(url, CommandClient.Call.of("GET", "/debug/ring"));
             RingReport ring = response.ok() ? response.as(RingReport.class) : null;
             if (ring != null && ring.self() != null) {
                 return ring.self().value();
@@ -153,8 +152,8 @@ final class AddNodeCommand extends AbstractRingCommand {
     private ServerAnswer startOnDashboard() {
         String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
         try {
-            return new FailoverClient(List.of(dashboard), START_TIMEOUT, secret.token())
-                    .send(FailoverClient.Call.of("POST", "/control/nodes" + field));
+            return new CommandClient(List.of(dashboard), START_TIMEOUT, secret.token())
+                    .send(CommandClient.Call.of("POST", "/control/nodes" + field));
         } catch (CommandException unreachable) {
             String sentence = unreachable.sentence();
             throw new CommandException(

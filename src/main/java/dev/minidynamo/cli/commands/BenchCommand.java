@@ -151,7 +151,7 @@ public final class BenchCommand extends AbstractClientCommand {
     private Side side(String name, List<String> urls) {
         List<URI> targets = urls.stream().map(BenchCommand::target).toList();
         if (!urls.isEmpty()) {
-            new FailoverClient(urls, ClientOptions.TIMEOUT, client.token()).get("/kv/bench");
+            new CommandClient(urls, ClientOptions.TIMEOUT, client.token()).get("/kv/bench");
         }
         return new Side(name, targets, new ArrayList<>());
     }
@@ -255,7 +255,7 @@ public final class BenchCommand extends AbstractClientCommand {
     }
 
     private static URI target(String url) {
-        URI target = FailoverClient.url(url);
+        URI target = CommandClient.url(url);
         if (target.getScheme().equals("https")) {
             throw new CommandException(
                     "url is \""

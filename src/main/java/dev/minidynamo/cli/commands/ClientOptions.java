@@ -59,12 +59,12 @@ class ClientOptions {
         }
 
         KeyClient client() {
-            return new FailoverClient(urls, timeout, token()).forKeys(1);
+            return new CommandClient(urls, timeout, token()).forKeys(1);
         }
 
         /** Returns a client for many keys, which outlasts the restart of a node. */
         KeyClient patientClient() {
-            return new FailoverClient(urls, timeout, token()).forKeys(MAX_ATTEMPTS);
+            return new CommandClient(urls, timeout, token()).forKeys(MAX_ATTEMPTS);
         }
     }
 

@@ -49,7 +49,7 @@ public final class ExplainCommand extends AbstractKeyCommand {
         } else if (value.isArray()) {
             printList(name, value, indent);
         } else {
-            printEscaped(indent + name + ": " + FailoverClient.scalar(value));
+            printEscaped(indent + name + ": " + CommandClient.scalar(value));
         }
     }
 
@@ -58,7 +58,7 @@ public final class ExplainCommand extends AbstractKeyCommand {
         boolean plain = true;
         for (JsonNode item : array) {
             plain = plain && item.isValueNode();
-            items.add(item.isValueNode() ? FailoverClient.scalar(item) : inline(item));
+            items.add(item.isValueNode() ? CommandClient.scalar(item) : inline(item));
         }
         if (plain) {
             printEscaped(
@@ -76,7 +76,7 @@ public final class ExplainCommand extends AbstractKeyCommand {
                     JsonNode value = field.getValue();
                     boolean hasContent = !value.isNull() && !value.toString().equals("[]");
                     if (hasContent) {
-                        items.add(field.getKey() + "=" + FailoverClient.scalar(value));
+                        items.add(field.getKey() + "=" + CommandClient.scalar(value));
                     }
                 });
         return String.join("  ", items);

@@ -39,7 +39,7 @@ public final class GetCommand extends AbstractKeyCommand {
     @Override
     int run() throws IOException {
         ServerAnswer response = send(KeyLine.get(listedKey(key)), KeyQuery.NONE.r(r));
-        if (response.status() == FailoverClient.NOT_FOUND) {
+        if (response.status() == CommandClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
                 printError("the key \"" + key + "\" does not exist.");

@@ -44,7 +44,7 @@ final class RemoveNodeCommand extends AbstractRingCommand {
 
     @Override
     int run() throws InterruptedException {
-        FailoverClient client = client();
+        CommandClient client = client();
         if (dryRun) {
             return printPlan(remove(client, ids, "&dry-run=true"));
         }
@@ -60,13 +60,13 @@ final class RemoveNodeCommand extends AbstractRingCommand {
     }
 
     private ServerAnswer remove(
-            FailoverClient client, List<String> members, String extraParameters) {
+            CommandClient client, List<String> members, String extraParameters) {
         String names = members.stream().map(EncodedKey::encode).collect(Collectors.joining(","));
         String path = RING + "/nodes/" + names + "?dead=" + dead + extraParameters;
-        return client.send(FailoverClient.Call.of("DELETE", path));
+        return client.send(CommandClient.Call.of("DELETE", path));
     }
 
-    private int remove(FailoverClient client, List<String> members) throws InterruptedException {
+    private int remove(CommandClient client, List<String> members) throws InterruptedException {
         List<MembersReport.Node> before = members(client);
         ServerAnswer response = remove(client, members, "");
         if (!response.ok()) {
@@ -76,7 +76,7 @@ final class RemoveNodeCommand extends AbstractRingCommand {
         // gets the addresses of the other members.
         before.forEach(node ->
                 client.addServer(
-                        FailoverClient.withSchemeOf(client.urls().getFirst(), node.addr())));
+                        CommandClient.withSchemeOf(client.urls().getFirst(), node.addr())));
         printLine(
                 dead
                         ? names()

@@ -54,10 +54,10 @@ public final class ScenarioCommand extends AbstractClientCommand {
 
     @Override
     int run() throws InterruptedException {
-        FailoverClient client =
-                new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
+        CommandClient client =
+                new CommandClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
         String path = "/control/scenarios/" + EncodedKey.encode(name);
-        ServerAnswer started = client.send(FailoverClient.Call.of("POST", path));
+        ServerAnswer started = client.send(CommandClient.Call.of("POST", path));
         if (!started.ok()) {
             return reportRefusal(started);
         }

@@ -49,7 +49,7 @@ public final class StatusCommand extends AbstractRingCommand {
 
     @Override
     int run() {
-        FailoverClient client = client();
+        CommandClient client = client();
         Map<String, String> nodes = nodes(client);
         Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (String url : nodes.keySet()) {
@@ -110,7 +110,7 @@ public final class StatusCommand extends AbstractRingCommand {
      * Returns the ids of all nodes by URL, as the first node that answers lists them. If no node
      * answers, returns the given URLs with the id "-".
      */
-    private Map<String, String> nodes(FailoverClient client) {
+    private Map<String, String> nodes(CommandClient client) {
         Map<String, String> nodes = new LinkedHashMap<>();
         String mismatch = null;
         for (String url : client.urls()) {
@@ -120,7 +120,7 @@ public final class StatusCommand extends AbstractRingCommand {
                 for (RingReport.Node node : ring.nodes()) {
                     Member member = node.member();
                     ownership.put(member.id(), node.ownership());
-                    String listed = FailoverClient.withSchemeOf(url, member.address());
+                    String listed = CommandClient.withSchemeOf(url, member.address());
                     nodes.put(reachableUrl(client, member.id(), listed), member.id().value());
                 }
                 return nodes;
@@ -128,7 +128,7 @@ public final class StatusCommand extends AbstractRingCommand {
             String reason =
                     response == null
                             ? null
-                            : FailoverClient.wrongServerFor(get(RING_OF_NODE), response);
+                            : CommandClient.wrongServerFor(get(RING_OF_NODE), response);
             mismatch = reason == null ? mismatch : url + " (" + reason + ")";
         }
         if (mismatch != null) {
@@ -142,7 +142,7 @@ public final class StatusCommand extends AbstractRingCommand {
      * Returns the URL that the ring lists for a node or, if that is silent, a given URL at which
      * the node answers. Outside of containers, nodes have other addresses than among themselves.
      */
-    private String reachableUrl(FailoverClient client, NodeId id, String listed) {
+    private String reachableUrl(CommandClient client, NodeId id, String listed) {
         if (tryGet(client, listed, "/health") == null) {
             for (String url : client.urls()) {
                 RingReport ring = parse(tryGet(client, url, RING_OF_NODE), RingReport.class);
@@ -156,7 +156,7 @@ public final class StatusCommand extends AbstractRingCommand {
 
     /** Returns the nodes that do not answer this command, but answer another node. */
     private List<String> hiddenNodes(
-            FailoverClient client, Map<String, String> nodes, Set<String> answering) {
+            CommandClient client, Map<String, String> nodes, Set<String> answering) {
         List<String> silentIds =
                 nodes.keySet().stream().filter(silent::contains).map(nodes::get).toList();
         if (silentIds.isEmpty() || answering.isEmpty()) {
@@ -191,7 +191,7 @@ public final class StatusCommand extends AbstractRingCommand {
      * the node, returns only whether the node answers.
      */
     private String state(
-            FailoverClient client, String id, String url, Map<String, NodeReport> reports) {
+            CommandClient client, String id, String url, Map<String, NodeReport> reports) {
         NodeReport report = reports.get(url);
         if (report != null) {
             Map<String, NodeReport> others = new LinkedHashMap<>(reports);
@@ -209,11 +209,11 @@ public final class StatusCommand extends AbstractRingCommand {
         return response == null || !response.ok() ? null : response.as(type);
     }
 
-    private static FailoverClient.Call get(String path) {
-        return FailoverClient.Call.of("GET", path);
+    private static CommandClient.Call get(String path) {
+        return CommandClient.Call.of("GET", path);
     }
 
-    private @Nullable ServerAnswer tryGet(FailoverClient client, String url, String path) {
+    private @Nullable ServerAnswer tryGet(CommandClient client, String url, String path) {
         if (silent.contains(url)) {
             return null;
         }

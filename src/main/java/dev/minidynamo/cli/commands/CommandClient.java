@@ -1,6 +1,8 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.Attempt;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.Failover;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
@@ -20,10 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends each request of a command to the first of its servers that can be reached. Requests for
- * keys go through the {@link KeyClient} of {@link #forKeys}.
+ * Sends the requests of a command to the servers that the user has named. Requests for keys go
+ * through the {@link KeyClient} of {@link #forKeys}.
  */
-final class FailoverClient {
+final class CommandClient {
 
     static final int NOT_FOUND = 404;
 
@@ -34,7 +36,7 @@ final class FailoverClient {
     private final List<String> urls = new ArrayList<>();
     private final Duration timeout;
 
-    FailoverClient(List<String> urls, Duration timeout, @Nullable String token) {
+    CommandClient(List<String> urls, Duration timeout, @Nullable String token) {
         urls.forEach(this::addServer);
         this.timeout = timeout;
         this.http = NodeClient.ofCommand(token);
@@ -92,18 +94,18 @@ final class FailoverClient {
 
     /** Sends the request to the servers in turn, until one gives a valid answer. */
     ServerAnswer send(Call call) {
-        String summary = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
-        List<String> reasons = new ArrayList<>();
-        for (Server server : servers()) {
-            try {
-                return sendToRightKind(server, call);
-            } catch (IOException e) {
-                reasons.add(server.name() + " (" + ClientException.reasonOf(e) + ")");
-            }
+        String summary =
+                call.forDashboard() ? "the dashboard did not answer" : Failover.NO_NODE_ANSWERED;
+        try {
+            return Failover.firstAnswer(
+                    http,
+                    servers(),
+                    timeout,
+                    summary,
+                    server -> Attempt.answered(sendToRightKind(server, call)));
+        } catch (ClientException noAnswer) {
+            throw AbstractClientCommand.toCommandException(noAnswer);
         }
-        throw new CommandException(
-                AbstractClientCommand.UNREACHABLE,
-                summary + (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + ".");
     }
 
     private ServerAnswer sendToRightKind(Server server, Call call) throws IOException {

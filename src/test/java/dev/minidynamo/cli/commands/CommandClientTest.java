@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FailoverClientTest {
+class CommandClientTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -22,7 +22,7 @@ class FailoverClientTest {
         "https://store.example/a/, https://store.example/a",
     })
     void shortFormsOfAnAddressAreCompleted(String given, String url) {
-        assertThat(FailoverClient.url(given)).hasToString(url);
+        assertThat(CommandClient.url(given)).hasToString(url);
     }
 
     /** Each of these numbers would be looked for somewhere on the network. */
@@ -43,7 +43,7 @@ class FailoverClientTest {
                 "a b",
             })
     void anIncompleteAddressIsRefused(String given) {
-        assertThatThrownBy(() -> FailoverClient.url(given))
+        assertThatThrownBy(() -> CommandClient.url(given))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("url is \"" + given + "\"");
     }
