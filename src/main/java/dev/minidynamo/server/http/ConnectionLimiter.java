@@ -6,6 +6,7 @@ import dev.minidynamo.store.ports.Clock;
 
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.IdleTimeout;
 import org.eclipse.jetty.server.ConnectionMetaData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,12 @@ public final class ConnectionLimiter implements Connection.Listener {
      */
     static final int IDLE_TIMEOUT_MILLIS = 600_000;
 
+    /**
+     * The silence after which a connection counts as idle although its request is not finished. It
+     * covers a wait for replicas or a lost packet, but stalled requests must not displace peers.
+     */
+    private static final long MAX_PAUSE_MILLIS = 5_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
 
     private final Clock clock;
@@ -53,14 +60,27 @@ public final class ConnectionLimiter implements Connection.Listener {
     @Override
     public void onOpened(Connection connection) {
         if (connection instanceof ConnectionMetaData) { // an HTTP connection, not its TLS layer
-            connections.put(connection, new Activity(0, clock.monotonicNanos()));
-            if (connections.size() > maxConnections) {
+            if (connections.size() >= maxConnections) {
                 warnOnce();
-                connections.entrySet().stream()
-                        .min(Comparator.comparingLong(entry -> entry.getValue().sinceNanos))
-                        .ifPresent(idlest -> close(idlest.getKey()));
+                connections.keySet().stream()
+                        .max(Comparator.comparingLong(ConnectionLimiter::idleMillis))
+                        .ifPresent(this::close);
             }
+            connections.put(connection, new Activity(0, clock.monotonicNanos()));
         }
+    }
+
+    /**
+     * Returns the time since the last byte in either direction, less the pause that a request may
+     * make.
+     */
+    private static long idleMillis(Connection connection) {
+        long silentMillis =
+                socketOf(connection) instanceof IdleTimeout socket ? socket.getIdleFor() : 0;
+        boolean inRequest =
+                connection.getMessagesIn() > connection.getMessagesOut()
+                        || hasUnreadAnswer(connection);
+        return inRequest ? silentMillis - MAX_PAUSE_MILLIS : silentMillis;
     }
 
     /**
@@ -113,14 +133,17 @@ public final class ConnectionLimiter implements Connection.Listener {
         if (activity.requests == 0) {
             return timeouts.headerMillis();
         }
-        return hasUnreadAnswer(connection.getEndPoint())
-                ? timeouts.bodyMillis()
-                : IDLE_TIMEOUT_MILLIS;
+        return hasUnreadAnswer(connection) ? timeouts.bodyMillis() : IDLE_TIMEOUT_MILLIS;
     }
 
-    private static boolean hasUnreadAnswer(EndPoint endPoint) {
-        EndPoint socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
-        return socket instanceof EventLoopConnector.Client plain && plain.hasUnreadAnswer();
+    private static boolean hasUnreadAnswer(Connection connection) {
+        return socketOf(connection) instanceof EventLoopConnector.Client plain
+                && plain.hasUnreadAnswer();
+    }
+
+    private static EndPoint socketOf(Connection connection) {
+        EndPoint endPoint = connection.getEndPoint();
+        return endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
     }
 
     private void close(Connection connection) {
