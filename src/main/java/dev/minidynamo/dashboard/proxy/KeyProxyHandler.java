@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.proxy;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.KeyController;
@@ -52,6 +53,8 @@ public final class KeyProxyHandler extends ProxyHandler {
     /** Longer than any request, and shorter than the time after which a node closes it. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
 
+    private static final String RESOURCE_POLICY = "Cross-Origin-Resource-Policy";
+
     /** A stored page must not act with the origin of the dashboard, or be used by other sites. */
     private static final HttpFields SECURITY_HEADERS =
             HttpFields.build()
@@ -59,7 +62,7 @@ public final class KeyProxyHandler extends ProxyHandler {
                     .add("X-Content-Type-Options", "nosniff")
                     .add("Referrer-Policy", "same-origin")
                     .add("Cross-Origin-Opener-Policy", "same-origin")
-                    .add("Cross-Origin-Resource-Policy", "same-origin")
+                    .add(RESOURCE_POLICY, "same-origin")
                     .add("X-Accel-Buffering", "no")
                     .asImmutable();
 
@@ -116,7 +119,7 @@ public final class KeyProxyHandler extends ProxyHandler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         RawRequest original = (RawRequest) request.getAttribute(RawRequest.ATTRIBUTE);
-        response.getHeaders().add(SECURITY_HEADERS);
+        addSecurityHeaders(request, response);
         try {
             if (readOnly && !ControlAccessFilter.isSafe(original.method())) {
                 throw new ProblemException(
@@ -137,6 +140,17 @@ public final class KeyProxyHandler extends ProxyHandler {
         } catch (ProblemException problem) {
             problem.toResponse().send(response, callback);
             return true;
+        }
+    }
+
+    /**
+     * Pages of allowed origins may embed a value, but not by means of the password that the browser
+     * has saved for the dashboard.
+     */
+    private void addSecurityHeaders(Request request, Response response) {
+        HttpFields.Mutable headers = response.getHeaders().add(SECURITY_HEADERS);
+        if (KeyOriginsHandler.hasAllowedReferrer(request) && !access.needsSecret()) {
+            headers.put(RESOURCE_POLICY, "cross-origin").add(HttpHeader.VARY, "Referer");
         }
     }
 
@@ -214,7 +228,8 @@ public final class KeyProxyHandler extends ProxyHandler {
         }
         String server = response.getHeaders().get(HttpHeader.SERVER);
         response.reset();
-        response.getHeaders().add(SECURITY_HEADERS).put(HttpHeader.SERVER, server);
+        addSecurityHeaders(request, response);
+        response.getHeaders().put(HttpHeader.SERVER, server);
         KeyProxyAttempt attempt = (KeyProxyAttempt) request;
         KeyProxyAttempt next = attempt.atNextNode();
         if (attempt.mayHaveWritten()) {

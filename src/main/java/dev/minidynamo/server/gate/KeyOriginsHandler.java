@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 public final class KeyOriginsHandler extends CrossOriginHandler {
 
     private static final String ALLOWED_ATTRIBUTE = KeyOriginsHandler.class.getName();
+    private static final String REFERRED_ATTRIBUTE = ALLOWED_ATTRIBUTE + ".referred";
 
     /** Saves most preflight requests. The origin of each later request is still checked. */
     private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
@@ -58,8 +59,21 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
         return request.getAttribute(ALLOWED_ATTRIBUTE) != null;
     }
 
+    /**
+     * Whether the {@code Referer} of a request is a page of an allowed origin. For an element such
+     * as {@code <img>}, browsers send no {@code Origin}.
+     */
+    public static boolean hasAllowedReferrer(Request request) {
+        return request.getAttribute(REFERRED_ATTRIBUTE) != null;
+    }
+
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        String referrer = request.getHeaders().get(HttpHeader.REFERER);
+        if (referrer != null
+                && origins.stream().anyMatch(allowed -> referrer.startsWith(allowed + "/"))) {
+            request.setAttribute(REFERRED_ATTRIBUTE, true);
+        }
         String origin = request.getHeaders().get(HttpHeader.ORIGIN);
         if (origin == null
                 || !origins.contains(origin)

@@ -328,6 +328,32 @@ class KeyProxyHandlerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "OPEN_DASHBOARD, http://shop.example/, cross-origin",
+        "OPEN_DASHBOARD, http://shop.example:81/, same-origin",
+        "OPEN_DASHBOARD, http://shop.example.other.example/, same-origin",
+        "OPEN_DASHBOARD, http://other.example/http://shop.example/, same-origin",
+        "LOCKED_DASHBOARD, http://shop.example/, same-origin"
+    })
+    void onlyAPageOfAListedOriginMayEmbedAValue(ServerKind kind, String page, String policy)
+            throws Exception {
+        guarded = kind;
+        start(dead(), echoing());
+
+        RawHttp.Answer answer =
+                send(
+                        "GET",
+                        "/kv/a",
+                        "Authorization: Bearer secret\r\nReferer: " + page + "\r\n",
+                        "");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.head())
+                .containsOnlyOnce("Resource-Policy")
+                .contains("Resource-Policy: " + policy);
+    }
+
     @Test
     void aLockedDashboardAsksAPageOfAListedOriginForTheSecret() throws Exception {
         guarded = ServerKind.LOCKED_DASHBOARD;
