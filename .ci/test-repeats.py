@@ -18,16 +18,26 @@ BODIES = {"PUT": b"small", "DELETE": b"", "POST": b"large" * 20_000}
 
 ODD_PATH = "/kv/a%2Fb//c/../%25%FF?w=1"
 
+# Replaces the 5 s for which the proxies wait for a read.
+READ_SECONDS = 1
+
 arrived: list[str] = []
 
 
 class Node(http.server.BaseHTTPRequestHandler):
-    """Answers /kv/busy with 503, closes the connection after /kv/silent, and accepts all else."""
+    """Answers /kv/busy with 503, closes the connection after /kv/silent, and accepts all else.
+
+    The first request for /kv/paused takes longer than a proxy waits for a read.
+    """
 
     def answer(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         if self.path.startswith("/kv") and (self.command == "GET" or body == BODIES[self.command]):
             arrived.append(self.path)
+        if self.path == "/kv/paused" and len(arrived) == 1:
+            if self.command == "GET":
+                threading.Event().wait()
+            time.sleep(READ_SECONDS + 0.3)
         if self.path != "/kv/silent":
             self.send_response(503 if self.path == "/kv/busy" else 200)
             self.send_header("Content-Length", "0")
@@ -72,6 +82,8 @@ def check(command: list[str], port: int) -> None:
         send(port, "PUT", ODD_PATH)
         assert arrived == [ODD_PATH], f"{command[0]} changes a key: {arrived}"
         assert send(port, "GET", "/kv/busy")[1] > 1, f"{command[0]} does not repeat a read"
+        assert send(port, "GET", "/kv/paused")[0] == 200, f"{command[0]} keeps a read at a paused node"
+        assert send(port, "PUT", "/kv/paused") == (200, 1), f"{command[0]} does not wait for a slow write"
     finally:
         proxy.terminate()
         proxy.wait()
@@ -84,6 +96,7 @@ ports |= {port: free_port() for port in ["8000", "8001", "8002"]}
 
 def with_ports(name: str) -> str:
     text = (Path(__file__).parent.parent / "deploy" / name).read_text()
+    text = re.sub(r"(proxy_read_timeout|set-timeout server) 5s", rf"\1 {READ_SECONDS}s", text)
     return re.sub(r"(?<=:)\d{4}\b", lambda port: str(ports[port[0]]), text)
 
 
