@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** What an operator does with the folders of a cluster. */
 final class FolderCommands {
+
+    static final String COPY_SCRIPT = "deploy/copy-folder.sh";
 
     private FolderCommands() {}
 
@@ -28,7 +31,12 @@ final class FolderCommands {
     static void backUp(RealCluster cluster) throws Exception {
         for (String node : cluster.ids()) {
             ManualCommands.type(
-                    cluster.folder(), ManualCommands.block("sh backup").replace("n1", node));
+                    cluster.folder(),
+                    ManualCommands.block("sh backup")
+                            .replace("n1", node)
+                            .replace(
+                                    COPY_SCRIPT,
+                                    "'" + Path.of(COPY_SCRIPT).toAbsolutePath() + "'"));
         }
     }
 
