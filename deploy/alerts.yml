@@ -34,3 +34,7 @@ groups:
       - alert: WritesUncertain
         expr: increase(dynamo_operations_total{outcome="indeterminate"}[5m]) > 0
         annotations: {summary: "Too few replicas acknowledged some writes coordinated by {{ $labels.instance }}."}
+      - alert: RequestsFail
+        expr: rate(dynamo_http_errors_total{route="keys",status!="412"}[2m]) > 0
+        for: 5m
+        annotations: {summary: "{{ $labels.instance }} keeps answering requests for keys with the status {{ $labels.status }}."}

@@ -10,3 +10,8 @@ scrape_configs:
     # If the nodes have a secret: authorization: {credentials_file: /etc/prometheus/dynamo-secret}
     static_configs:
       - targets: ["localhost:9001", "localhost:9002", "localhost:9003"]
+  # The dashboard refuses some requests for keys itself.
+  - job_name: mini-dynamo-dashboard
+    metrics_path: /actuator/prometheus
+    static_configs:
+      - targets: ["localhost:8080"]

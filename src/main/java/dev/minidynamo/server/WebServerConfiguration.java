@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.server.gate.ActuatorPaths;
+import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.gate.NodeRequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
@@ -39,6 +40,7 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 @Import({
     ApplicationAvailabilityAutoConfiguration.class,
+    HttpErrorCounter.class,
     LifecycleAutoConfiguration.class,
     PropertyPlaceholderAutoConfiguration.class,
     SslAutoConfiguration.class,

@@ -26,7 +26,7 @@ import java.util.List;
  * Configures the web server of a dashboard or agent. It puts a {@link DashboardRequestGate} before
  * the servlets, and closes idle connections when there are too many.
  */
-@Import({BadFormFilter.class, EagerBeans.class})
+@Import({BadFormFilter.class, EagerBeans.class, HttpErrorCounter.class})
 public final class DashboardServerConfiguration
         implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
 

@@ -109,6 +109,21 @@ class ObservedIT {
     }
 
     @Test
+    void refusedRequestsAreCountedButMissingKeysAreNot() {
+        String url = cluster.url("n1") + "/kv/refused";
+        String errors = "dynamo_http_errors_total{route=\"keys\",status=\"%s\"}";
+
+        assertThat(status("GET", url, null, "Bearer " + TOKEN)).isEqualTo(404);
+        status("PUT", url + "?ttl=0", "v", "Bearer " + TOKEN);
+        status("PUT", url, "v".repeat(1_050_000), "Bearer " + TOKEN);
+
+        cluster.await(
+                "both are counted",
+                () -> metric(errors.formatted(400)) == 1 && metric(errors.formatted(413)) == 1);
+        assertThat(metric(errors.formatted("other"))).isZero();
+    }
+
+    @Test
     void aLatencyIsInTheBucketsOfItsOperationAndMode() {
         String buckets =
                 "dynamo_operation_latency_seconds_bucket{mode=\"strict\",operation=\"read\"";
