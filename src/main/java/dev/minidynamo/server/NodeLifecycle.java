@@ -2,11 +2,13 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.log.OutageLog;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.membership.NodesFileDifference;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
 
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final LinkFaults linkFaults;
     private final long drainMillis;
     private final NodesFileDifference.Source fileSource;
+    private Scheduler.Timer outageLogTimer = () -> {};
     private volatile boolean running;
 
     NodeLifecycle(
@@ -72,6 +75,7 @@ public class NodeLifecycle implements SmartLifecycle {
                                     problem ->
                                             LOG.info("A problem is over: {}.", problem.subject()));
                     node.start();
+                    outageLogTimer = OutageLog.start(node);
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });
         running = true;
@@ -95,7 +99,11 @@ public class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        boolean _ = loopCaller.await(stopped -> node.stop(() -> stopped.accept(true)));
+        boolean _ =
+                loopCaller.await(stopped -> {
+                    outageLogTimer.cancel();
+                    node.stop(() -> stopped.accept(true));
+                });
     }
 
     @Override

@@ -12,6 +12,8 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -26,6 +28,7 @@ import java.util.Map;
 @RestController
 @RequestMapping("/admin")
 class AdminController {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminController.class);
 
     private final EventLoopCaller loopCaller;
     private final Ring ring;
@@ -82,6 +85,9 @@ class AdminController {
                             + ring.nodes());
         }
         loopCaller.run(() -> dropped.forEach(hintManager::dropAll));
+        LOG.info(
+                "All hints for {} were dropped on request.",
+                target == null ? "other nodes" : target);
         return Map.of("dropped", dropped.stream().map(NodeId::value).toList());
     }
 

@@ -66,6 +66,10 @@ class ClusterIT {
         }
     }
 
+    private static void awaitLogged(String node, String text) {
+        cluster.await(node + " logs " + text, () -> cluster.log(node).contains(text));
+    }
+
     private static int putBytes(HttpClient http, String url, byte[] value) throws Exception {
         HttpRequest put =
                 HttpRequest.newBuilder(URI.create(url))
@@ -117,7 +121,11 @@ class ClusterIT {
                 });
         assertThat(failedThroughSurvivors).isEmpty();
         assertThat(keys.acknowledged()).isGreaterThan(KEYS * 2 / 3 - 1);
+        awaitLogged("n1", "n2 has been unreachable for");
         cluster.restart("n2");
+        awaitLogged("n1", "n2 is reachable");
+        awaitLogged("n1", "No hints for n2 are left");
+        awaitLogged("n2", "This node has caught up");
         keys.areAllThere();
 
         cluster.ids().forEach(cluster::kill);

@@ -53,6 +53,11 @@ class HeapIT {
                     cluster.send("PUT", cluster.url("n1") + "/kv/" + key(-1), "v");
             assertThat(refused.statusCode()).isEqualTo(507);
             assertThat(refused.body()).contains("the setting heap");
+            cluster.await(
+                    "the refusals are logged",
+                    () ->
+                            cluster.log("n1").contains("This node refuses new keys")
+                                    && cluster.log("n1").contains("disk space (507): "));
             String health = cluster.url("n1") + "/health";
             cluster.await(
                     "the next check of the node's health finds it",
