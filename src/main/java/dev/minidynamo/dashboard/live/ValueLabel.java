@@ -49,6 +49,11 @@ public record ValueLabel(String text, boolean literal) {
         return values.isEmpty() ? text : "{" + values + " …}";
     }
 
+    /** Returns the text for a wide place: the whole value, or {@link #brief} if it is cut off. */
+    public String wholeOrBrief() {
+        return text.endsWith("…") ? brief() : text;
+    }
+
     /** Returns the labels of the values that a reader of the cell would get. */
     public static List<ValueLabel> of(CellPreview cell) {
         List<CellPreview.Value> alive = cell.alive();

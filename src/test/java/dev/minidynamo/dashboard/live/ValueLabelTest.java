@@ -78,6 +78,14 @@ class ValueLabelTest {
     }
 
     @Test
+    void inAWidePlaceOnlyARecordThatIsCutOffIsShownByItsValues() {
+        assertThat(label("{\"has\":\"3 Bread\",\"added/Bread/Ann-b74pz2hicg\":3}").wholeOrBrief())
+                .isEqualTo("{3 Bread …}");
+        assertThat(label("{\"name\":\"Switzerland\"}").wholeOrBrief())
+                .isEqualTo("{\"name\":\"Switzerland\"}");
+    }
+
+    @Test
     void equalSiblingsAreShownOnceAndThoseWithoutRoomAreCounted() {
         List<Cell.Live> values =
                 Stream.of("a", "a", "b", "c", "d", "e", "f")

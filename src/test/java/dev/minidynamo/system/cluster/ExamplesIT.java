@@ -70,7 +70,21 @@ class ExamplesIT {
     private static final String PATIENT_FETCH =
             """
             const send = window.fetch;
-            window.fetch = (url, options) => send(url + '&timeout=30000', { ...options, signal: null });
+            window.fetch = (url, options) => window.offline ? Promise.reject(new TypeError())
+                : send(url.includes('timeout') ? url : url + '&timeout=30000', { ...options, signal: null });
+            """;
+
+    /** Uses the functions of the recipes in parallel, also on a prefix that keeps no siblings. */
+    private static final String PARALLEL_RECIPES =
+            """
+            const forty = (call) => Promise.allSettled(Array.from({ length: 40 }, (_, i) => call(i)));
+            await forty((i) => update("cart/parallel", union, [i]));
+            console.log("kept " + union((await read("cart/parallel")).values).length); // prints: kept 40
+            const refused = (await forty((i) => update("plain/parallel", union, [i])))
+                .filter(({ reason }) => reason?.message.includes("siblings"));
+            console.log("refused " + refused.length); // prints: refused 40
+            const puts = (await forty((i) => put("plain/put", "v" + i))).filter(({ reason }) => !reason);
+            console.log("put " + puts.length); // prints: put 40
             """;
 
     private static HttpServer shop;
@@ -198,7 +212,7 @@ class ExamplesIT {
 
     @Test
     void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
-        String source = recipes("js");
+        String source = recipes("js") + PARALLEL_RECIPES;
         Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
         printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
     }
@@ -206,9 +220,11 @@ class ExamplesIT {
     @Test
     @Order(Integer.MAX_VALUE) // leaves n1 dead
     void theShopLosesNothingInASplitOrWithAKilledNode() {
+        String withoutSummary = "{\"added/Milk/Ann-x7\":3,\"removed/Milk/Ann-x7\":1}";
+        assertThat(cluster.put("n1", "cart/shop?w=3", withoutSummary)).isEqualTo(204);
         try (Chromium chromium = new Chromium()) {
             String nodes =
-                    "/?nodes=%d,%d,%d"
+                    "/?dashboard=8090&nodes=%d,%d,%d"
                             .formatted(cluster.port("n1"), cluster.port("n2"), cluster.port("n3"));
             Page page =
                     chromium.open(
@@ -217,32 +233,48 @@ class ExamplesIT {
                             empty -> empty.addInitScript(PATIENT_FETCH));
             Locator ann = page.locator("#Ann");
             Locator bob = page.locator("#Bob");
-            press(ann, "Add Milk", "Add Cheese", "Like");
-            sees(ann, "n1", 1, "Cheese 1", "Milk 1");
-            sees(bob, "n3", 1, "Cheese 1", "Milk 1");
+            seen(page.locator("#dashboard"))
+                    .hasAttribute("href", "http://127.0.0.1:8090/big-screen?key=cart%2Fshop");
+            sees(ann, "n1", "3 nodes", 0, "Milk 2");
+            press(ann, "−1 Milk", "+1 Cheese", "Like");
+            sees(ann, "n1", "3 nodes", 1, "Cheese 1", "Milk 1");
+            sees(bob, "n3", "3 nodes", 1, "Cheese 1", "Milk 1");
+            cluster.put("n2", "cart/shop", "{}");
+            seen(page.locator("#merge")).containsText("Saved through n2 nothing");
 
             for (String other : List.of("n2", "n3")) {
                 cut("n1", other);
                 cut(other, "n1");
             }
-            press(ann, "Remove Milk", "Remove Cheese", "Add Tea", "Like");
-            press(bob, "Remove Cheese", "Add Cheese", "Add Tea", "Like", "Like");
-            sees(ann, "n1", 2, "Tea 1");
-            sees(bob, "n3", 3, "Cheese 1", "Milk 1", "Tea 1");
+            seen(page.locator("#split")).containsText("Ann reaches n1. Bob reaches n2 and n3.");
+            assertThat(page.locator("#merge").textContent()).isEmpty();
+            press(ann, "−1 Milk", "−1 Cheese", "+1 Tea", "Like");
+            press(bob, "−1 Cheese", "+1 Cheese", "+1 Tea", "Like", "Like");
+            sees(ann, "n1", "1 node", 2, "Tea 1");
+            sees(bob, "n3", "2 nodes", 3, "Cheese 1", "Milk 1", "Tea 1");
+            assertThat(cluster.get("n1", "cart/shop?r=1"))
+                    .startsWith("{\"has\":\"1\u00a0Tea, 2\u00a0♥\"");
+            assertThat(Chromium.violations(page)).isEmpty();
 
             cluster.ids()
                     .forEach(id -> cluster.send("DELETE", cluster.url(id) + "/admin/links", null));
-            sees(ann, "n1", 4, "Cheese 1", "Tea 2");
-            sees(bob, "n3", 4, "Cheese 1", "Tea 2");
-            seen(page.locator(".merge:visible").first()).containsText("siblings");
+            seen(page.locator("#merge .result")).containsText("1 Cheese, 2 Tea, 4 ♥");
+            sees(ann, "n1", "3 nodes", 4, "Cheese 1", "Tea 2");
+            sees(bob, "n3", "3 nodes", 4, "Cheese 1", "Tea 2");
             assertThat(Chromium.violations(page)).isEmpty();
 
             cluster.kill("n1");
-            press(ann, "Remove Tea", "Like");
-            sees(ann, "n2", 5, "Cheese 1");
+            press(ann, "−1 Tea", "−1 Tea", "−1 Tea", "Like");
+            sees(ann, "n2", "2 nodes", 5, "Cheese 1");
+            seen(page.locator("#split")).isEmpty();
+
+            page.evaluate("window.offline = true");
+            press(ann, "Like");
+            seen(ann.locator(".unsaved")).hasText("6");
+            seen(ann.locator(".status")).containsText("Not saved yet");
             page.reload();
             press(ann, "Like");
-            sees(bob, "n3", 6, "Cheese 1");
+            sees(bob, "n3", "2 nodes", 7, "Cheese 1");
             assertThat(chromium.scriptErrors()).isEmpty();
         }
     }
@@ -258,11 +290,13 @@ class ExamplesIT {
         }
     }
 
-    private static void sees(Locator shopper, String node, int likes, String... cart) {
+    private static void sees(
+            Locator shopper, String node, String copies, int likes, String... cart) {
         seen(shopper.locator(".likes")).hasText(String.valueOf(likes));
         seen(shopper.locator(".chosen"))
-                .hasText(Stream.of(cart).map(item -> item + " Add Remove").toArray(String[]::new));
-        seen(shopper.locator(".status")).hasText("Saved through 127.0.0.1:" + cluster.port(node));
+                .hasText(Stream.of(cart).map(item -> item + " −1 +1").toArray(String[]::new));
+        seen(shopper.locator(".status")).hasText("✓ Saved, found on " + copies);
+        seen(shopper.locator("h2")).containsText(" at " + node);
     }
 
     private static void cut(String node, String peer) {
