@@ -74,6 +74,13 @@ class ExamplesIT {
                 : send(url.includes('timeout') ? url : url + '&timeout=30000', { ...options, signal: null });
             """;
 
+    /** On a busy machine, cold nodes need more than the default timeout for parallel requests. */
+    private static final String PATIENT_RECIPES =
+            """
+            const fetch = (url, options) =>
+                globalThis.fetch(String(url).replace(/\\/kv\\/[^?]*$/, "$&?timeout=30000"), options);
+            """;
+
     /** Uses the functions of the recipes in parallel, also on a prefix that keeps no siblings. */
     private static final String PARALLEL_RECIPES =
             """
@@ -212,7 +219,7 @@ class ExamplesIT {
 
     @Test
     void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
-        String source = recipes("js") + PARALLEL_RECIPES;
+        String source = PATIENT_RECIPES + recipes("js") + PARALLEL_RECIPES;
         Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
         printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
     }
