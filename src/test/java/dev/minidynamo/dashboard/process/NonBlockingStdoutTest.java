@@ -82,7 +82,9 @@ class NonBlockingStdoutTest {
         await().untilAsserted(() ->
                 assertThat(shown.toString(StandardCharsets.US_ASCII))
                         .hasSizeGreaterThan(kept * line.length())
-                        .endsWith("\n(5,000 bytes of output are missing here.)\n"));
+                        .endsWith(
+                                "\n(5,000 bytes of output are missing here.)"
+                                        + System.lineSeparator()));
         print(output, "next");
         assertThat(shown.toString(StandardCharsets.US_ASCII)).endsWith("\nnext");
     }
