@@ -1,4 +1,4 @@
-// Four small charts of the last five minutes, with marks where a node went or came back, and where a split began or ended.
+// Four charts of the last five minutes, with a band for each time in which a node was away or catching up, or the network was split.
 /* global uPlot */
 import { on } from "./bus.js";
 import { clock } from "./part.js";
@@ -7,6 +7,7 @@ const SPAN = 300;
 const MIN_SPAN = 120;
 const HEIGHT = 180;
 const ROOM_FOR_MARKS = 28;
+const WHOLE_STEPS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
 let samples = [];
 let marks = [];
 let charts = [];
@@ -67,26 +68,23 @@ function computed(name) {
 function build() {
   document.getElementById("chart-grid").hidden = false;
   nodes = [...document.querySelectorAll(".node")].map((card) => ({ id: card.dataset.node, slot: card.dataset.slot }));
-  const dashes = [[], [6, 3], [2, 3], [8, 3, 2, 3], [1, 2], [10, 4], [4, 4], [12, 2]];
+  const dashes = [[8, 3], [], [3, 2], [8, 3, 2, 3], [1, 2], [10, 4], [4, 4], [12, 2]];
   chart("ops", [
-    { label: "operations", stroke: colour("accent"), fill: null, get: (s) => s.ops },
+    { label: "operations", ...area("accent"), get: (s) => s.ops },
     { label: "errors", stroke: colour("bad"), dash: [4, 3], get: (s) => s.errors },
   ]);
   chart("latency", [
-    { label: "p50", stroke: colour("accent"), get: (s) => s.p50 },
+    { label: "p50", ...area("accent"), get: (s) => s.p50 },
     { label: "p99", stroke: colour("warn"), dash: [4, 3], get: (s) => s.p99 },
   ]);
-  chart(
-    "hints",
-    nodes.map(({ id, slot }, i) => ({
-      label: id,
-      stroke: colour(`n${slot}`),
-      dash: dashes[i % dashes.length],
-      get: (s) => s.hints[id] ?? 0,
-    })),
-  );
-  chart("divergence", [{ label: "keys", stroke: colour("ink"), get: (s) => (s.divergenceKnown || s.divergence ? s.divergence : null) }]);
+  const byNode = (field) =>
+    nodes.map(({ id, slot }, i) => ({ label: id, ...area(`n${slot}`), dash: dashes[i % dashes.length], get: (s) => s[field]?.[id] ?? null }));
+  chart("hints", byNode("hints"), WHOLE_STEPS);
+  chart("divergence", byNode("lacking"), WHOLE_STEPS);
 }
+
+const pale = (name, opacity) => colour(name).replace("rgb(", "rgba(").replace(")", `, ${opacity})`);
+const area = (name) => ({ stroke: colour(name), fill: pale(name, 0.16) });
 
 // A point between two gaps has no line to it.
 function alone(plot, series) {
@@ -96,7 +94,7 @@ function alone(plot, series) {
 
 const size = (place) => ({ width: Math.max(180, place.clientWidth), height: HEIGHT });
 
-function chart(name, series) {
+function chart(name, series, steps) {
   const place = document.querySelector(`[data-chart="${name}"]`);
   const muted = colour("muted");
   const line = colour("line");
@@ -104,19 +102,19 @@ function chart(name, series) {
   const plot = new uPlot(
     {
       ...size(place),
-      padding: [ROOM_FOR_MARKS, null, null, null],
-      cursor: { y: false, points: { size: 6 }, drag: { x: false, y: false } },
+      padding: [ROOM_FOR_MARKS, 16, null, null],
+      cursor: { sync: { key: "charts" }, y: false, points: { size: 6 }, drag: { x: false, y: false } },
       legend: { live: true, markers: { dash: (u, i) => (u.series[i].dash?.length ? "dashed" : "solid") } },
       scales: { y: { range: (u, low, high) => [0, Math.max(1, high * 1.15 || 1)] } },
       axes: [
         { ...axis, size: 24, space: 36, incrs: [60, 120, 300], values: (u, ticks) => ticks.map((seconds) => clock(seconds * 1000).slice(0, 5)) },
-        { ...axis, size: 42, values: (u, ticks) => ticks.map((ticks.at(-1) < 10_000 ? whole : short).format) },
+        { ...axis, size: 56, space: 24, ...(steps && { incrs: steps }), values: (u, ticks) => ticks.map((ticks.at(-1) < 1e6 ? whole : short).format) },
       ],
       series: [
         { label: "at", value: (u, seconds) => (seconds == null ? "–" : clock(seconds * 1000)) },
-        ...series.map(({ get, ...look }) => ({ width: 1.75, points: { show: false, size: 4, filter: alone }, value: figure, ...look })),
+        ...series.map(({ get, ...look }) => ({ width: 2, points: { show: false, size: 4, filter: alone }, value: figure, ...look })),
       ],
-      hooks: { draw: [drawMarks] },
+      hooks: { drawAxes: [drawMarks] },
     },
     [[], ...series.map(() => [])],
     place,
@@ -126,7 +124,7 @@ function chart(name, series) {
 
 const whole = new Intl.NumberFormat("en");
 const short = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
-const figure = (u, number) => (number == null ? "–" : String(+number.toFixed(number < 10 ? 1 : 0)));
+const figure = (u, number) => (number == null ? "–" : whole.format(+number.toFixed(number < 10 ? 1 : 0)));
 
 function draw() {
   const now = samples.at(-1)?.t / 1000 || Date.now() / 1000;
@@ -138,31 +136,40 @@ function draw() {
   }
 }
 
+// Each mark begins a band, which lasts until the next mark of its node.
+function bands(plot) {
+  const { left, width } = plot.bbox;
+  const ends = new Map();
+  const found = new Map();
+  for (const { t, node, what } of marks.toSorted((a, b) => b.t - a.t)) {
+    const from = Math.max(left, Math.round(plot.valToPos(t / 1000, "x", true)));
+    const to = ends.get(node) ?? left + width;
+    ends.set(node, from);
+    const words = `${node} ${what}`.trim();
+    if (what !== "up" && to > left) found.set(`${from} ${words}`, { from, to, x: (from + to) / 2, words, tone: what === "catching up" ? "warn" : "bad" });
+  }
+  return [...found.values()].sort((a, b) => a.x - b.x);
+}
+
 function drawMarks(plot) {
   const { ctx, bbox } = plot;
   const px = devicePixelRatio;
-  const lines = new Map();
-  for (const mark of marks) {
-    const x = Math.round(plot.valToPos(mark.t / 1000, "x", true));
-    if (x < bbox.left || x > bbox.left + bbox.width) continue;
-    const good = mark.what === "up";
-    const words = mark.node ? `${mark.node} ${mark.what}` : good ? "healed" : "split";
-    lines.set(`${x} ${words}`, { x, good, words });
-  }
   ctx.save();
   Object.assign(ctx, { font: `${11 * px}px Inter`, textAlign: "center", textBaseline: "alphabetic", lineWidth: px });
-  const sorted = [...lines.values()].sort((a, b) => a.x - b.x);
-  const middles = spread(sorted, ({ words }) => ctx.measureText(words).width + 10 * px, ctx.canvas.width);
-  for (const line of sorted) {
-    ctx.strokeStyle = ctx.fillStyle = colour(line.good ? "ok" : "bad");
-    ctx.setLineDash(line.good ? [4 * px, 3 * px] : []);
+  ctx.setLineDash([]);
+  const sorted = bands(plot);
+  const middles = spread(sorted, ({ words }) => ctx.measureText(words).width + 14 * px, ctx.canvas.width);
+  for (const band of sorted) {
+    const width = Math.max(px, band.to - band.from - px);
+    ctx.fillStyle = pale(band.tone, band.tone === "bad" ? 0.09 : 0.05);
+    ctx.fillRect(band.from, bbox.top, width, bbox.height);
+    ctx.strokeStyle = ctx.fillStyle = colour(band.tone);
+    ctx.fillRect(band.from, bbox.top - 2 * px, width, 2 * px);
+    if (!middles.has(band)) continue;
+    ctx.fillText(band.words, middles.get(band), 12 * px);
     ctx.beginPath();
-    ctx.moveTo(line.x, bbox.top + bbox.height);
-    ctx.lineTo(line.x, bbox.top);
-    if (middles.has(line)) {
-      ctx.lineTo(middles.get(line), 16 * px);
-      ctx.fillText(line.words, middles.get(line), 12 * px);
-    }
+    ctx.moveTo(band.x, bbox.top - 2 * px);
+    ctx.lineTo(middles.get(band), 16 * px);
     ctx.stroke();
   }
   ctx.restore();

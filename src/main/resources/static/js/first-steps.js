@@ -32,7 +32,9 @@ function rememberEverything() {
 function follow(steps) {
   const conditions = [...document.querySelectorAll(".node")].map((card) => card.dataset.condition);
   if (value("traffic.on") === "true") finish("traffic");
-  if (conditions.includes("down")) finish("kill");
+  const killed = document.querySelector('.node[data-condition="down"]')?.dataset.node;
+  if (killed && !done.has("kill")) keep("first-killed", killed);
+  if (killed) finish("kill");
   else if (done.has("kill") && conditions.every((condition) => condition === "up")) finish("restart");
   show(steps);
 }
@@ -44,6 +46,7 @@ function finish(step) {
 }
 
 function show(steps) {
+  if (recall("first-killed")) steps.querySelector("[data-killed]").textContent = recall("first-killed");
   steps.dataset.next = STEPS.find((step) => !done.has(step)) ?? "";
   steps.hidden = done.has("closed") || !steps.dataset.next;
   for (const item of steps.querySelectorAll("li")) item.toggleAttribute("data-done", done.has(item.dataset.step));

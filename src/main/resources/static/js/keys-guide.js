@@ -19,9 +19,9 @@ if (guide) {
 /** @param {Document} page has the latest list */
 function follow(page) {
   const nodes = [...document.querySelectorAll(".node")].map((column) => column.dataset.node);
-  const anyDown = nodes.some((id) => value(`${id}.condition`) === "down");
+  const killed = nodes.find((id) => value(`${id}.condition`) === "down");
   const allUp = nodes.every((id) => value(`${id}.word`) === "up") && value("health.level") === "ok";
-  if (anyDown && done % STEPS.length === 0) {
+  if (killed && done % STEPS.length === 0) {
     done = 1;
     keep("guide-job", null);
   } else if (done === 1 && page.getElementById(`job-${recall("guide-job")}`)?.dataset.good === "true") {
@@ -30,6 +30,8 @@ function follow(page) {
     done = done < 2 ? 0 : STEPS.length;
   }
   keep("guide-steps", String(done));
+  if (killed && value(`${recall("guide-node")}.condition`) !== "down") keep("guide-node", killed);
+  guide.querySelector("[data-killed]").textContent = (done > 0 && (recall("guide-node") ?? killed)) || nodes[1];
   guide.dataset.next = STEPS[done] ?? "";
   guide.querySelectorAll("li").forEach((step, i) => step.toggleAttribute("data-done", i < done));
 }

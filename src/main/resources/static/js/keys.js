@@ -42,19 +42,22 @@ function localMoments(page) {
 }
 
 /**
- * Renews parts after each message of the event stream, which a hidden page does not get. The dashboard decides when the nodes count.
+ * Renews parts after each sample of the event stream, which a hidden page does not get. The dashboard decides when the nodes count.
  * @param {string} address
  * @param {string[]} places
  */
 function keepUpToDate(address, places) {
   let loading = false;
+  let outdated = false;
   const refresh = async () => {
+    outdated = loading;
     if (loading) return;
     loading = true;
     await renew(address, ...places).catch(() => {}); // the stream reports that the dashboard is gone
     loading = false;
+    if (outdated) refresh();
   };
-  for (const news of ["snapshot", "delta"]) on(news, refresh);
+  for (const news of ["snapshot", "sampled"]) on(news, refresh);
 }
 
 /**

@@ -2,6 +2,7 @@
 // Reconnects with growing waits; polls while that fails, or while a proxy holds the stream back; says how fresh the page is.
 import { apply, applyAll, value } from "./bind.js";
 import { tell } from "./bus.js";
+import { dropWaiting, withNextSample, withTable } from "./moment.js";
 import { clock, renew } from "./part.js";
 
 const STALE_AFTER = 8_000;
@@ -51,18 +52,21 @@ function connect() {
     failures = 0;
     take(all);
   });
-  receive("delta", (delta) => {
-    apply(delta.values);
-    tell("delta", delta);
-    if (value("page") !== document.body.dataset.page) changeMembers();
-  });
-  receive("timeline", (event) => tell("timeline", event));
+  receive("delta", (delta) => withTable(() => takeDelta(delta), delta.sample?.t));
+  receive("timeline", (event) => withNextSample(() => tell("timeline", event)));
   receive("changed", (change) => tell("changed", change));
   source.onerror = lost;
 }
 
+function takeDelta(delta) {
+  apply(delta.values);
+  tell("delta", delta);
+  if (value("page") !== document.body.dataset.page) changeMembers();
+}
+
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
+  dropWaiting();
   apply(all.values);
   const restarted = all.values.started !== document.body.dataset.started;
   document.body.dataset.started = all.values.started;

@@ -16,7 +16,7 @@ export function startTable() {
   const leadOn = () => location.hash === "#hall" && location.replace(`big-screen?${chosen}`); // its address in earlier releases
   addEventListener("hashchange", leadOn);
   leadOn();
-  for (const news of ["snapshot", "delta", "members"]) on(news, refresh);
+  for (const news of ["snapshot", "sampled", "members"]) on(news, refresh);
   on("part", (place) => place === "hints-result" && showHints());
   document.addEventListener("click", chooseByLink);
   document.getElementById("console").addEventListener("submit", chooseByConsole);

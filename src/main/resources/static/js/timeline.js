@@ -30,10 +30,10 @@ function rebuild(events) {
   showEmpty();
 }
 
-// An event that is told again has grown, and is now the last one; others may come late.
+// An event that is told again has grown; others may come late.
 function add(event) {
   list.querySelector(`[data-id="${event.id}"]`)?.remove();
-  const older = [...list.children].find((item) => +item.dataset.at <= event.atMillis);
+  const older = [...list.children].find((item) => (item.dataset.at - event.atMillis || item.dataset.id - event.id) < 0);
   if (older) older.before(line(event));
   else list.append(line(event));
   while (list.children.length > SHOWN) list.lastElementChild.remove();

@@ -2,20 +2,18 @@ package dev.minidynamo.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.ClusterHealthFacts;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -43,14 +41,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.health.contributor.Status;
 
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -286,7 +281,7 @@ class DashboardClaimsTest {
     private ClusterSnapshot snapshot() {
         Ring ring = running().getFirst().node().ring();
         Map<NodeId, NodeReport> reports = new TreeMap<>();
-        running().forEach(node -> reports.put(node.id, reportOf(node.node())));
+        running().forEach(node -> reports.put(node.id, SampleReports.of(node.node(), mode)));
         List<NodeSnapshot> nodes = new ArrayList<>();
         for (NodeId id : ring.nodes()) {
             Map<NodeId, NodeReport> others = new TreeMap<>(reports);
@@ -305,17 +300,5 @@ class DashboardClaimsTest {
                                     new NodeSnapshot.LastReport(report, 1, true)));
         }
         return new ClusterSnapshot(1, ring, nodes, List.of());
-    }
-
-    private NodeReport reportOf(Node node) {
-        NodeStatus status = node.status();
-        ObjectNode json = JsonMapping.MAPPER.valueToTree(status);
-        json.set("peers", json.get("failureDetector"));
-        json.set(
-                "pendingPartitions",
-                JsonMapping.MAPPER.valueToTree(
-                        NodeReport.ranges(node.catchUp().partitionsToCompare())));
-        json.put("mode", mode.name().toLowerCase(Locale.ROOT));
-        return JsonMapping.MAPPER.treeToValue(json, NodeReport.class);
     }
 }

@@ -67,12 +67,13 @@ public class BigScreenController {
     /** Returns the page without waiting for the nodes. Its script takes the changing parts. */
     @GetMapping("/parts/" + PAGE)
     String update(ConsoleFields form, Model model) {
-        ClusterSnapshot snapshot = poller.snapshot();
+        EventStreamHub.Moment moment = hub.moment();
+        ClusterSnapshot snapshot = moment.snapshot();
         model.addAttribute("screen", BigScreen.of(snapshot, follow(form), history))
                 .addAttribute("form", form.request(snapshot))
                 .addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
-                .addAttribute("values", hub.values())
+                .addAllAttributes(moment.state())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
                 .addAttribute("readOnly", settings.readOnly());

@@ -17,8 +17,9 @@ import java.util.function.ToDoubleFunction;
  *
  * @param percent the share of its keys of which it has the current copy; null if the reports do not
  *     show it
+ * @param lackingKeys estimates the number of its other keys
  */
-public record CatchUpProgress(@Nullable Integer percent) {
+public record CatchUpProgress(@Nullable Integer percent, long lackingKeys) {
 
     public static final String WORD = "catching up";
 
@@ -44,12 +45,13 @@ public record CatchUpProgress(@Nullable Integer percent) {
             return Optional.empty();
         }
         double owned = ownership.applyAsDouble(node) * copiesInTheRing(reports, ownership);
-        double lacking = Math.max(hinted, Math.round(owned) - own.store().liveKeys());
+        long lacking = Math.max(hinted, Math.round(owned) - own.store().liveKeys());
         return Optional.of(
                 new CatchUpProgress(
                         owned < 1 || lacking == 0
                                 ? null
-                                : Integer.valueOf((int) Math.max(0, 100 - 100 * lacking / owned))));
+                                : Integer.valueOf((int) Math.max(0, 100 - 100 * lacking / owned)),
+                        lacking));
     }
 
     /** Returns the number of hints that one node keeps for another, unless all are young. */

@@ -3,12 +3,8 @@ package dev.minidynamo.dashboard.cluster;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
-import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -23,17 +19,14 @@ import org.springframework.stereotype.Component;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Asks every node for its state and its copies once a second, and immediately after an event of a
@@ -54,18 +47,11 @@ public final class ClusterPoller {
     /** Shorter than the interval, so that a silent node does not make the page miss a second. */
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
-    /**
-     * The states of a process that has probably not been restarted since its last report. If such a
-     * process does not answer, its links are assumed to have the faults of this report.
-     */
-    private static final Set<ProcessState> SAME_PROCESS =
-            Set.of(ProcessState.UP, ProcessState.PAUSED, ProcessState.UNKNOWN);
-
     private final Ring ring;
     private final NodeClient http;
     private final ProcessSupervisor supervisor;
     private final CopyPoller copyPoller;
-    private final Map<NodeId, LastReport> lastReports = new ConcurrentHashMap<>();
+    private final SnapshotAssembler assembler;
     private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean pollRequested = new AtomicBoolean();
     private volatile ClusterSnapshot snapshot;
@@ -75,8 +61,8 @@ public final class ClusterPoller {
         this.supervisor = supervisor;
         this.http = http;
         this.copyPoller = new CopyPoller(http);
-        this.snapshot = new ClusterSnapshot(0, ring, List.of(), List.of());
-        this.snapshot = assemble();
+        this.assembler = new SnapshotAssembler(copyPoller);
+        this.snapshot = assemble(Map.of());
         supervisor.onEvent(event -> pollSoon());
     }
 
@@ -120,28 +106,29 @@ public final class ClusterPoller {
     @Scheduled(fixedDelay = POLL_INTERVAL_MILLIS)
     public synchronized void look() {
         pollRequested.set(false);
+        Map<NodeId, NodeReport> reports = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (NodeProcessView node : supervisor.views()) {
-                threads.execute(() -> pollStatus(node));
+                threads.execute(() -> pollStatus(node, reports));
                 threads.execute(() -> pollCopies(node));
             }
         }
-        followRing();
-        ClusterSnapshot assembled = assemble();
+        followRing(reports);
+        ClusterSnapshot assembled = assemble(reports);
         snapshot = assembled;
         listeners.forEach(listener -> listener.accept(assembled));
     }
 
     /** If a node reports a newer ring, adopts this ring and its members. */
-    private void followRing() {
+    private void followRing(Map<NodeId, NodeReport> reports) {
         Membership now = ring.members();
         NodeProcessView newest = null;
         long epoch = now.changes();
         for (NodeProcessView node : supervisor.views()) {
-            LastReport last = lastReport(node.id());
-            if (last.answering() && last.report().ringEpoch() > epoch) {
+            NodeReport report = reports.get(node.id());
+            if (report != null && report.ringEpoch() > epoch) {
                 newest = node;
-                epoch = last.report().ringEpoch();
+                epoch = report.ringEpoch();
             }
         }
         if (newest == null) {
@@ -160,91 +147,14 @@ public final class ClusterPoller {
         }
     }
 
-    private void pollStatus(NodeProcessView node) {
+    private ClusterSnapshot assemble(Map<NodeId, NodeReport> reports) {
+        return assembler.next(System.currentTimeMillis(), ring, supervisor.views(), reports);
+    }
+
+    private void pollStatus(NodeProcessView node, Map<NodeId, NodeReport> reports) {
         NodeReport report = http.status(node.address(), TIMEOUT);
-        LastReport before = lastReport(node.id());
-        lastReports.put(
-                node.id(),
-                report == null
-                        ? new LastReport(before.report(), before.atMillis(), false)
-                        : new LastReport(report, System.currentTimeMillis(), true));
-    }
-
-    private LastReport lastReport(NodeId node) {
-        return lastReports.getOrDefault(node, LastReport.NOTHING);
-    }
-
-    private ClusterSnapshot assemble() {
-        long now = System.currentTimeMillis();
-        List<NodeProcessView> views = supervisor.views();
-        List<Link> links = links(views, now);
-        List<NodeSnapshot> nodes = new ArrayList<>();
-        for (NodeProcessView view : views) {
-            NodeCondition condition = condition(view, links);
-            long since =
-                    snapshot.node(view.id().value())
-                            .filter(old -> old.condition() == condition)
-                            .map(NodeSnapshot::sinceMillis)
-                            .orElse(now);
-            nodes.add(new NodeSnapshot(view, condition, since, lastReport(view.id())));
+        if (report != null) {
+            reports.put(node.id(), report);
         }
-        Ring ringCopy = new Ring(ring);
-        ClusterCopies copies =
-                copyPoller.assemble(
-                        views.stream().map(NodeProcessView::id).toList(), ringCopy, now);
-        long linkFaultMillis = links.isEmpty() ? snapshot.linkFaultMillis() : now;
-        return new ClusterSnapshot(now, ringCopy, nodes, links, copies, linkFaultMillis);
-    }
-
-    /**
-     * Returns the link faults that the nodes report. A fault that both ends of a link report is
-     * listed once.
-     */
-    private List<Link> links(List<NodeProcessView> views, long now) {
-        List<Link> links = new ArrayList<>();
-        for (NodeProcessView view : views) {
-            String id = view.id().value();
-            LastReport known = lastReport(view.id());
-            boolean sameProcess = known.answering() || SAME_PROCESS.contains(view.state());
-            known.report()
-                    .links()
-                    .forEach((peer, fault) -> {
-                        long until = known.atMillis() + fault.leftMillis();
-                        boolean listed = links.stream().anyMatch(link -> link.joins(id, peer));
-                        if (sameProcess && until > now && !listed) {
-                            links.add(new Link(id, peer, fault, until));
-                        }
-                    });
-        }
-        return links;
-    }
-
-    private NodeCondition condition(NodeProcessView view, List<Link> links) {
-        if (!ring.members().contains(view.id()) && view.state().running()) {
-            return NodeCondition.STARTING;
-        }
-        boolean answers = lastReport(view.id()).answering();
-        return switch (view.state()) {
-            case STARTING -> NodeCondition.STARTING;
-            case PAUSED -> NodeCondition.PAUSED;
-            case KILLED, CRASHED, STOPPED -> NodeCondition.DOWN;
-            case UNKNOWN ->
-                    answers ? conditionOfAnswering(view.id(), links) : NodeCondition.UNKNOWN;
-            case UP -> answers ? conditionOfAnswering(view.id(), links) : NodeCondition.SUSPECT;
-        };
-    }
-
-    private NodeCondition conditionOfAnswering(NodeId node, List<Link> links) {
-        String id = node.value();
-        List<NodeId> peers = ring.nodes().stream().filter(peer -> !peer.equals(node)).toList();
-        Predicate<NodeId> cut =
-                peer -> links.stream().anyMatch(link -> link.cuts(id, peer.value()));
-        if (!peers.isEmpty() && peers.stream().allMatch(cut)) {
-            return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
-        }
-        List<LastReport> others =
-                peers.stream().map(this::lastReport).filter(LastReport::answering).toList();
-        return NodeCondition.of(
-                id, lastReport(node).report(), others.stream().map(LastReport::report).toList());
     }
 }

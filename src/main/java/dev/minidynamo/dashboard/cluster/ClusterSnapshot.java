@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The state of the cluster at one moment, as the dashboard sees it.
  *
- * <p>Every part of a page shows what one snapshot says. {@link ClusterAvailability} and {@link
- * NodeWarnings} draw the conclusions from it.
+ * <p>Every part of a page shows what one snapshot says. {@link ClusterAvailability}, {@link
+ * NodeLag} and {@link NodeWarnings} draw the conclusions from it.
  *
  * @param nodes the members in the order in which they joined, then the nodes that have not joined
  *     yet
@@ -103,19 +103,6 @@ public record ClusterSnapshot(
                 .toList();
     }
 
-    /**
-     * Whether the last comparisons of anti-entropy say how many keys differ. They do not while
-     * nodes may miss writes, or have not compared their copies.
-     */
-    public boolean isDivergenceKnown() {
-        return up() == nodes.size()
-                && links.isEmpty()
-                && hints() == 0
-                && copies.differing() == 0
-                && catchingUp().isEmpty()
-                && (nodes.size() == 1 || nodes.stream().allMatch(NodeSnapshot::hasRunAntiEntropy));
-    }
-
     /** Returns the number of keys on the node that has most of them. */
     public long keys() {
         return nodes.stream().mapToLong(node -> node.report().store().liveKeys()).max().orElse(0);
@@ -154,29 +141,8 @@ public record ClusterSnapshot(
                 : Optional.empty();
     }
 
-    /** Whether a node is known to lack writes, even if it cannot get them now. */
-    public boolean isBehind(NodeSnapshot node) {
-        return catchUpOf(node).isPresent()
-                || running()
-                        .anyMatch(keeper ->
-                                CatchUpProgress.missedWrites(keeper.report(), node.view().id())
-                                        > 0);
-    }
-
-    /**
-     * Returns the time of the oldest write that a running node still has to get as a hint; {@link
-     * Long#MAX_VALUE} without one.
-     */
-    public long oldestHintMillis() {
-        return running()
-                .map(NodeSnapshot::report)
-                .flatMapToLong(keeper ->
-                        keeper.hints().targets().stream()
-                                .filter(hints -> hints.count() > 0 && runs(hints.target().value()))
-                                .mapToLong(hints ->
-                                        keeper.clock().wallMillis() - hints.oldestAgeMillis()))
-                .min()
-                .orElse(Long.MAX_VALUE);
+    public NodeLag lagOf(NodeSnapshot node) {
+        return NodeLag.of(this, node);
     }
 
     /** Returns the nodes that answer the dashboard, even if other nodes cannot reach them. */

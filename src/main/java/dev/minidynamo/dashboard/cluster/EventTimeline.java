@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.dashboard.process.NodeProcessEvent;
+import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.NodeEvent;
 
@@ -11,18 +12,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The events of the agent and of all nodes, in one chronological list.
- *
- * <p>Repeated events of a node, such as stored hints, are combined into one event whose count
- * grows. {@link ClusterStart} combines the events of the start.
+ * The events of the cluster, in one chronological list: the changes between snapshots ({@link
+ * NodeHistory}), the work and the problems that nodes report, and what users have ordered.
  */
 @Component
 public final class EventTimeline {
@@ -31,17 +30,10 @@ public final class EventTimeline {
             List.of("process", "links", "membership", "hints", "repair", "storage", "other");
 
     /** Bounds the memory of the dashboard and the size of the page. */
-    private static final int MAX_EVENTS = 400;
+    static final int MAX_EVENTS = 400;
 
-    /** Combines the events of one outage, but not those of a later one. */
+    /** Combines the reports of one burst of work, but not those of a later one. */
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
-
-    /**
-     * The text of an event that counts something, such as "12 keys pulled by anti-entropy." Nodes
-     * of all releases send the number only in the text.
-     */
-    private static final Pattern COUNTED =
-            Pattern.compile("(\\d{1,15}) (hint|key|stale replica|segment)s?( .*)");
 
     /**
      * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
@@ -54,31 +46,19 @@ public final class EventTimeline {
             String category,
             String kind,
             String text,
-            int times) {
+            int times) {}
 
-        /**
-         * Whether another event of the same node repeats this one: it has the same kind and
-         * happened within a minute, and the texts differ only in their numbers, such as "1 hint
-         * stored" and "12 hints stored".
-         */
-        private boolean isRepeatedBy(long otherMillis, String otherKind, String otherText) {
-            return kind.equals(otherKind)
-                    && withoutNumbers(text).equals(withoutNumbers(otherText))
-                    && Math.abs(atMillis - otherMillis) < REPEAT_WINDOW_MILLIS;
-        }
+    /** The last event that a node has reported, and the sum of the counts in it. */
+    private record Reported(Event event, long sum) {}
 
-        private static String withoutNumbers(String text) {
-            return text.replaceAll("\\b[\\d.]+\\b|s\\b", "");
-        }
-    }
-
-    /** An event before it is listed. */
-    record Entry(long atMillis, String node, String category, String kind, String text) {}
-
-    private final ClusterStart start = new ClusterStart(System.currentTimeMillis());
     private final List<Event> events = new ArrayList<>();
-    private final Map<String, Long> lastSequence = new HashMap<>();
+    private final List<Event> unpublished = new ArrayList<>();
+    private final Map<String, NodeHistory> histories = new HashMap<>();
+    private final Map<String, Reported> lastReported = new HashMap<>();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
+    private @Nullable ClusterSnapshot previous;
+    private long snapshotMillis;
+    private boolean started;
 
     /**
      * The id of the next event. It starts at the current time, so that ids are higher than those of
@@ -87,7 +67,7 @@ public final class EventTimeline {
     private long nextId = System.currentTimeMillis();
 
     public EventTimeline(ProcessSupervisor supervisor) {
-        supervisor.onEvent(this::add);
+        supervisor.onEvent(this::onProcessEvent);
     }
 
     /** Calls {@code listener} with each new or changed event. The listener must not block. */
@@ -99,92 +79,151 @@ public final class EventTimeline {
         return new ArrayList<>(events.reversed());
     }
 
-    public void add(NodeProcessEvent event) {
-        String kind = event.state().word();
-        Entry entry =
-                new Entry(event.atMillis(), event.node().value(), "process", kind, event.text());
-        start.onProcessEvent(event.state(), entry).forEach(this::list);
+    synchronized void onProcessEvent(NodeProcessEvent event) {
+        NodeHistory history = histories.get(event.node().value());
+        if (history != null && !event.state().running() && event.state() != ProcessState.UNKNOWN) {
+            history.onProcessEnd(event);
+        }
     }
 
+    /** Adds an event about an action of a user. */
     public void add(String node, String category, String kind, String text) {
-        list(new Entry(System.currentTimeMillis(), node, category, kind, text));
+        change(() ->
+                put(
+                        new Event(
+                                nextId++,
+                                System.currentTimeMillis(),
+                                node,
+                                category,
+                                kind,
+                                text,
+                                1)));
     }
 
-    /** Adds the nodes' events since the last snapshot; must be called by one thread only. */
+    /** Adds what has happened since the last snapshot. */
     public void addEventsOf(ClusterSnapshot snapshot) {
+        change(() -> compareWithPrevious(snapshot));
+    }
+
+    private void change(Runnable change) {
+        List<Event> changed;
+        synchronized (this) {
+            change.run();
+            changed = List.copyOf(unpublished);
+            unpublished.clear();
+        }
+        // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
+        // that holds the lock of a listener and calls newestFirst().
+        listeners.forEach(changed::forEach);
+    }
+
+    private void compareWithPrevious(ClusterSnapshot snapshot) {
+        ClusterSnapshot before = Objects.requireNonNullElse(previous, snapshot);
+        snapshotMillis = snapshot.atMillis();
         for (NodeSnapshot node : snapshot.nodes()) {
-            String process = node.id() + "@" + node.report().startedMillis();
-            lastSequence
-                    .keySet()
-                    .removeIf(old -> old.startsWith(node.id() + "@") && !old.equals(process));
-            for (NodeEvent event : node.report().events()) {
-                if (event.sequence() > lastSequence.getOrDefault(process, 0L)) {
-                    lastSequence.put(process, event.sequence());
-                    String kind = event.kind().toLowerCase(Locale.ROOT);
-                    String shownKind = kind.replace("peer_down", "peer lost").replace('_', ' ');
-                    Entry entry =
-                            new Entry(
-                                    event.atMillis(),
-                                    node.id(),
-                                    category(kind),
-                                    shownKind,
-                                    event.text());
-                    start.onNodeEvent(node.report(), event, entry).forEach(this::list);
-                }
+            NodeHistory history =
+                    histories.computeIfAbsent(
+                            node.id(),
+                            id ->
+                                    new NodeHistory(
+                                            started,
+                                            (category, kind, text) ->
+                                                    list(id, category, kind, text)));
+            history.update(before, snapshot, node);
+            newEventsOf(node)
+                    .filter(event -> !NodeEventText.isAboutState(event))
+                    .filter(event -> !(event.kind().equals("pulled") && history.isRecovering()))
+                    .forEach(event -> listReported(node.id(), event));
+        }
+        for (NodeSnapshot node : before.nodes()) {
+            if (snapshot.node(node.id()).isEmpty()) {
+                histories.remove(node.id());
+                lastReported.remove(node.id());
+                boolean member = before.ring().members().contains(node.view().id());
+                list(
+                        node.id(),
+                        "membership",
+                        "left",
+                        member ? "has left the ring" : "is not in the ring");
             }
         }
-        start.onSnapshot(snapshot).forEach(this::list);
+        if (!started && snapshot.up() == snapshot.nodes().size()) {
+            started = true;
+            boolean empty = snapshot.nodes().stream().allMatch(NodeSnapshot::startedEmpty);
+            String up = snapshot.up() == 1 ? "1 node is up" : snapshot.up() + " nodes are up";
+            list("all", "process", "started", up + (empty ? ", and began without data" : ""));
+        }
+        previous = snapshot;
     }
 
-    private static String category(String kind) {
-        return switch (kind.replaceAll("_.*", "")) {
-            case "hint" -> "hints";
-            case "peer" -> "membership";
-            case "repaired", "restamped", "pulled", "synchronised" -> "repair";
-            case "snapshot", "compacted" -> "storage";
-            default -> "other";
+    private Stream<NodeEvent> newEventsOf(NodeSnapshot node) {
+        long seen =
+                Optional.ofNullable(previous)
+                        .flatMap(before -> before.node(node.id()))
+                        .map(NodeSnapshot::report)
+                        .filter(old ->
+                                old.startedMillis() == node.report().startedMillis()
+                                        && !old.events().isEmpty())
+                        .map(old -> old.events().getLast().sequence())
+                        .orElse(0L);
+        return node.report().events().stream().filter(event -> event.sequence() > seen);
+    }
+
+    /** Lists an event at the time of the snapshot, and returns a way to correct its text. */
+    private Consumer<String> list(String node, String category, String kind, String text) {
+        long id = nextId++;
+        long atMillis = snapshotMillis;
+        lastReported.remove(node);
+        put(new Event(id, atMillis, node, category, kind, text, 1));
+        return corrected -> {
+            if (events.stream()
+                    .anyMatch(event -> event.id == id && !event.text.equals(corrected))) {
+                put(new Event(id, atMillis, node, category, kind, corrected, 1));
+            }
         };
     }
 
-    private void list(Entry entry) {
-        Event event = insert(entry.atMillis, entry.node, entry.category, entry.kind, entry.text);
-        // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
-        // that holds the lock of a listener and calls newestFirst().
-        listeners.forEach(listener -> listener.accept(event));
-    }
-
-    /** Returns a text with the sum of the numbers of two events; null if they count nothing. */
-    private static @Nullable String sum(String earlier, String later) {
-        Matcher first = COUNTED.matcher(earlier);
-        Matcher second = COUNTED.matcher(later);
-        if (!first.matches() || !second.matches()) {
-            return null;
+    /** Lists an event that a node reports, or combines it with the node's last one. */
+    private void listReported(String node, NodeEvent reported) {
+        long sum = NodeEventText.count(reported);
+        long id = nextId++;
+        int times = 1;
+        Reported last = lastReported.get(node);
+        if (last != null && isRepeated(last, reported)) {
+            id = last.event.id;
+            sum += last.sum;
+            times = sum == 0 ? last.event.times + 1 : 1;
         }
-        long sum = Long.parseLong(first.group(1)) + Long.parseLong(second.group(1));
-        return sum + " " + second.group(2) + "s" + second.group(3);
+        Event event =
+                new Event(
+                        id,
+                        reported.atMillis(),
+                        node,
+                        NodeEventText.category(reported),
+                        reported.kind().replace('_', ' '),
+                        NodeEventText.phrase(reported, sum),
+                        times);
+        lastReported.put(node, new Reported(event, sum));
+        put(event);
     }
 
-    private synchronized Event insert(
-            long atMillis, String node, String category, String kind, String text) {
-        Event last =
-                events.reversed().stream()
-                        .filter(event -> event.node().equals(node))
-                        .findFirst()
-                        .filter(event -> event.isRepeatedBy(atMillis, kind, text))
-                        .orElse(null);
-        events.remove(last);
-        long id = last == null ? nextId++ : last.id();
-        int times = last == null ? 1 : last.times() + 1;
-        String sum = last == null ? null : sum(last.text(), text);
-        Event event =
-                sum == null
-                        ? new Event(id, atMillis, node, category, kind, text, times)
-                        : new Event(id, atMillis, node, category, kind, sum, 1);
+    private static boolean isRepeated(Reported last, NodeEvent next) {
+        return Math.abs(next.atMillis() - last.event.atMillis) < REPEAT_WINDOW_MILLIS
+                && withoutNumbers(last.event.text)
+                        .equals(withoutNumbers(NodeEventText.phrase(next, last.sum)));
+    }
+
+    private static String withoutNumbers(String text) {
+        return text.replaceAll("\\b[\\d.,]+\\b|s\\b", "");
+    }
+
+    private void put(Event event) {
+        events.removeIf(old -> old.id == event.id);
         events.add(event);
-        events.sort(Comparator.comparingLong(Event::atMillis));
+        events.sort(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::id));
         if (events.size() > MAX_EVENTS) {
             events.removeFirst();
         }
-        return event;
+        unpublished.add(event);
     }
 }

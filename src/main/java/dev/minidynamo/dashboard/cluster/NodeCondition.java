@@ -45,6 +45,16 @@ public enum NodeCondition {
         return key().replace('-', ' ');
     }
 
+    /** Returns the words that follow "n1 is" in a sentence. */
+    public String phrase() {
+        return switch (this) {
+            case SUSPECT -> "slow to answer";
+            case DISK_FULL -> "out of disk space";
+            case UNKNOWN -> "not answering";
+            default -> word();
+        };
+    }
+
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -54,6 +54,11 @@ public record NodeSnapshot(
                 : report().waitsFor().stream().map(NodeId::value).toList();
     }
 
+    /** Whether the node reports that its process began with an empty folder. */
+    boolean startedEmpty() {
+        return report().events().stream().anyMatch(event -> event.kind().equals("blank"));
+    }
+
     /** Whether anti-entropy is on, and has run since the node started. */
     boolean hasRunAntiEntropy() {
         return report().antiEntropy().enabled() && report().antiEntropy().lastRunMillis() > 0;

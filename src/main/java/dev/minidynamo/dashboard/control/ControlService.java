@@ -181,8 +181,6 @@ public final class ControlService {
                             + " did not join"
                             + (note.isEmpty() ? ". See its log for the reason." : ". " + note));
         }
-        timeline.add(
-                name.value(), "membership", "joined", "joined the ring and is getting its keys");
         return name + " has joined the ring and is getting its share of the keys.";
     }
 
@@ -264,7 +262,11 @@ public final class ControlService {
                                 .formatted(
                                         fault.delayMillis(), fault.lossPercent(), fault.seconds());
         String kind = fault.drop() ? "link cut" : "link slow";
-        timeline.add(fault.a().value(), "links", kind, "link to " + fault.b() + " " + description);
+        timeline.add(
+                fault.a().value(),
+                "links",
+                kind,
+                "has a link to " + fault.b() + " that " + description);
         poller.pollSoon();
         return "The link between " + fault.a() + " and " + fault.b() + " " + description + ".";
     }

@@ -31,8 +31,12 @@ public record ClusterCopies(
                 .allMatch(node -> !node.isCurrent() || node.keys().containsKey(key));
     }
 
-    /** Returns the number of rows whose copies are known to differ. */
-    public long differing() {
-        return rows.stream().filter(KeyCopyComparison::differs).count();
+    /** Returns the number of rows that a node owns, and of which it is known to lack a write. */
+    public long rowsLackedBy(NodeId node) {
+        return rows.stream()
+                .filter(row -> row.owners().contains(node))
+                .flatMap(row -> row.holdings().stream())
+                .filter(holding -> holding.node().equals(node) && holding.lacksWrite())
+                .count();
     }
 }

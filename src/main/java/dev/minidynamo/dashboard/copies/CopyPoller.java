@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +30,9 @@ import java.util.stream.Stream;
  */
 public final class CopyPoller {
 
-    static final int MAX_CHOSEN = LocalCopiesReport.Query.MAX_KEYS - RecentKeyRowSelector.MAX_ROWS;
+    /** A query also has the rows, and as many keys that may replace them. */
+    static final int MAX_CHOSEN =
+            LocalCopiesReport.Query.MAX_KEYS - 2 * RecentKeyRowSelector.MAX_ROWS;
 
     /** An open page chooses its key again every second or, if it polls, every three seconds. */
     private static final long CHOSEN_MILLIS = 10_000;
@@ -75,13 +79,14 @@ public final class CopyPoller {
 
     synchronized LocalCopiesReport.Query query() {
         List<byte @Nullable []> keys = new ArrayList<>();
-        Stream.concat(rowSelector.keys().stream(), chosenUntil.keySet().stream())
+        Stream.of(rowSelector.keys(), rowSelector.candidates(), chosenUntil.keySet())
+                .flatMap(Collection::stream)
                 .distinct()
                 .forEach(key -> keys.add(key.bytes()));
         return new LocalCopiesReport.Query(keys);
     }
 
-    private synchronized void update(
+    synchronized void update(
             NodeId node, long requestedMillis, @Nullable LocalCopiesReport report, Status failure) {
         LatestNodeCopiesReport before = nodes.getOrDefault(node, LatestNodeCopiesReport.NONE);
         if (report == null) {
@@ -91,15 +96,27 @@ public final class CopyPoller {
         }
     }
 
-    /** Updates the rows by the last answers of these nodes, and forgets all other nodes. */
-    public synchronized ClusterCopies assemble(List<NodeId> shown, Ring ring, long nowMillis) {
+    /**
+     * Updates the rows by the last answers of the shown nodes, and forgets all other nodes. A key
+     * gets a row only when all nodes that are {@code up} have reported it.
+     */
+    public synchronized ClusterCopies assemble(
+            List<NodeId> shown, Predicate<NodeId> up, Ring ring, long nowMillis) {
         nodes.keySet().retainAll(shown);
         chosenUntil.values().removeIf(until -> until < nowMillis);
         Map<NodeId, LatestNodeCopiesReport> reports = new LinkedHashMap<>();
         shown.forEach(
                 node -> reports.put(node, nodes.getOrDefault(node, LatestNodeCopiesReport.NONE)));
         ClusterCopies unselected = new ClusterCopies(reports, List.of());
-        rowSelector.update(observe(unselected, ring, nowMillis));
+        List<LatestNodeCopiesReport> awaited =
+                shown.stream()
+                        .filter(up)
+                        .map(unselected::of)
+                        .filter(node -> node.isRecent(nowMillis))
+                        .toList();
+        rowSelector.update(
+                observe(unselected, ring, nowMillis),
+                key -> awaited.stream().allMatch(node -> node.knows(key)));
         return new ClusterCopies(
                 reports,
                 rowSelector.keys().stream().map(key -> unselected.compare(key, ring)).toList());

@@ -84,24 +84,28 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
             holdings.add(
                     new Holding(node, state, keyState.copy(), keyState.change(), keyState.hints()));
         });
-        KeyCopyComparison reported = new KeyCopyComparison(key, owners, holdings);
-        return reported.hasHints() ? reported : reported.allowingForWriteUnderWay(nodes);
+        return new KeyCopyComparison(key, owners, holdings).allowingForWriteUnderWay(nodes);
     }
 
     /** Marks the owners that lack a write as pending, if that write may still be on its way. */
     private KeyCopyComparison allowingForWriteUnderWay(Map<NodeId, LatestNodeCopiesReport> nodes) {
         long now =
                 nodes.values().stream().mapToLong(LatestNodeCopiesReport::atMillis).max().orElse(0);
-        if (holdings.stream().noneMatch(holding -> isJustWritten(holding, nodes, now))) {
-            return this;
-        }
+        long writtenMillis =
+                holdings.stream()
+                        .mapToLong(holding ->
+                                writtenMillis(holding, nodes.getOrDefault(holding.node, NONE)))
+                        .max()
+                        .orElse(0);
         List<Holding> adjusted = new ArrayList<>();
         for (Holding holding : holdings) {
-            long reportMillis = nodes.getOrDefault(holding.node, NONE).atMillis();
+            LatestNodeCopiesReport report = nodes.getOrDefault(holding.node, NONE);
             boolean pending =
                     holding.lacksWrite()
                             && owners.contains(holding.node)
-                            && now - reportMillis < 2 * WRITE_MILLIS;
+                            && !hasHintFor(holding.node)
+                            && report.isRecent(now)
+                            && report.atMillis() - writtenMillis < WRITE_MILLIS;
             adjusted.add(
                     pending
                             ? new Holding(
@@ -115,13 +119,32 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return new KeyCopyComparison(key, owners, adjusted);
     }
 
-    private static boolean isJustWritten(
-            Holding holding, Map<NodeId, LatestNodeCopiesReport> nodes, long nowMillis) {
-        Change change = holding.change;
-        return change != null
-                && change.cause() == Cause.CLIENT
-                && holding.state != State.OLD
-                && nowMillis - nodes.getOrDefault(holding.node, NONE).timeOf(change) < WRITE_MILLIS;
+    private boolean hasHintFor(NodeId node) {
+        return holdings.stream()
+                .flatMap(holding -> holding.hints.stream())
+                .anyMatch(hint -> hint.target().equals(node));
+    }
+
+    /** Returns when a client's write that nothing replaces has reached a node; 0 if none has. */
+    private long writtenMillis(Holding holding, LatestNodeCopiesReport report) {
+        long last = writtenMillis(holding.copy, holding.change, report);
+        for (Hint hint : holding.hints) {
+            last = Math.max(last, writtenMillis(hint.cell(), hint.change(), report));
+        }
+        return last;
+    }
+
+    private long writtenMillis(
+            @Nullable CellPreview cell, @Nullable Change change, LatestNodeCopiesReport report) {
+        if (cell == null || isReplaced(cell)) {
+            return 0;
+        }
+        if (change != null) {
+            return change.cause() == Cause.CLIENT ? report.timeOf(change) : 0;
+        }
+        // A busy node has forgotten the change. A version from the future says nothing about it.
+        long millis = cell.version().wallMillis();
+        return millis < report.atMillis() + WRITE_MILLIS ? millis : 0;
     }
 
     private static List<CellPreview> readableCells(

@@ -31,6 +31,9 @@ public record LatestNodeCopiesReport(
         Map<Long, Long> changeMillis,
         long firstMillis) {
 
+    /** Spans two requests that a busy node has not answered in time. */
+    private static final long RECENT_MILLIS = 6_000;
+
     /** The outcome of the last request. */
     public enum Status {
         ANSWERED,
@@ -50,7 +53,8 @@ public record LatestNodeCopiesReport(
         Map<Long, Long> known = sameProcess ? changeMillis : Map.of();
         Map<Key, KeyState> states = new LinkedHashMap<>();
         Map<Long, Long> times = new HashMap<>();
-        for (KeyState state : next.keys()) {
+        for (KeyState reported : next.keys()) {
+            KeyState state = sameProcess ? withKnownChange(reported, requestedMillis) : reported;
             states.put(Key.of(state.key()), state);
             for (Change change : changes(state)) {
                 long estimate = requestedMillis - change.ageMillis();
@@ -60,6 +64,21 @@ public record LatestNodeCopiesReport(
         long first = sameProcess ? firstMillis : requestedMillis;
         return new LatestNodeCopiesReport(
                 Status.ANSWERED, next, requestedMillis, states, times, first);
+    }
+
+    /** Restores the change of a copy, which a busy node forgets within a second. */
+    private KeyState withKnownChange(KeyState state, long nowMillis) {
+        KeyState before = keys.get(Key.of(state.key()));
+        if (state.change() != null
+                || before == null
+                || before.change() == null
+                || !Objects.equals(before.copy(), state.copy())) {
+            return state;
+        }
+        Change known = before.change();
+        Change aged =
+                new Change(known.number(), known.cause(), known.from(), nowMillis - timeOf(known));
+        return new KeyState(state.key(), state.copy(), aged, state.hints());
     }
 
     /** Returns the state after a request without a report. Only a silent node keeps its last. */
@@ -72,6 +91,10 @@ public record LatestNodeCopiesReport(
 
     public boolean isCurrent() {
         return status == Status.ANSWERED;
+    }
+
+    boolean isRecent(long nowMillis) {
+        return report != null && nowMillis - atMillis < RECENT_MILLIS;
     }
 
     /** Whether the report says what copy of a key the node has, or that it has none. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Chooses the keys of the table: those that changed last. A new key takes the place of the one that
@@ -24,6 +26,7 @@ final class RecentKeyRowSelector {
     static final long MIN_STAY_MILLIS = 5_000;
 
     private final List<Row> rows = new ArrayList<>();
+    private List<Key> candidates = List.of();
 
     private record Row(Key key, long changedMillis, long staysUntilMillis) {}
 
@@ -44,15 +47,34 @@ final class RecentKeyRowSelector {
         rows.removeIf(row -> row.key.equals(key));
     }
 
-    void update(Observation observation) {
+    /** Returns the keys that may get a row next, for which all nodes must be asked. */
+    List<Key> candidates() {
+        return candidates;
+    }
+
+    /** Gives rows to the newest keys among those that all nodes have {@code reported}. */
+    void update(Observation observation, Predicate<Key> reported) {
         rows.replaceAll(row -> refreshed(row, observation));
         rows.removeIf(row ->
                 isEvictable(row, observation) && !observation.changedMillis.containsKey(row.key));
+        withoutRow(observation)
+                .filter(change -> reported.test(change.getKey()))
+                .forEach(change -> admit(change.getKey(), change.getValue(), observation));
+        long oldest = rows.stream().mapToLong(Row::changedMillis).min().orElse(0);
+        candidates =
+                withoutRow(observation)
+                        .filter(change -> rows.size() < MAX_ROWS || change.getValue() > oldest)
+                        .limit(MAX_ROWS)
+                        .map(Map.Entry::getKey)
+                        .toList();
+    }
+
+    /** Returns the changes of the keys that have no row, newest first. */
+    private Stream<Map.Entry<Key, Long>> withoutRow(Observation observation) {
         List<Key> shown = keys();
-        observation.changedMillis.entrySet().stream()
-                .filter(candidate -> !shown.contains(candidate.getKey()))
-                .sorted(Map.Entry.<Key, Long>comparingByValue().reversed())
-                .forEach(candidate -> admit(candidate.getKey(), candidate.getValue(), observation));
+        return observation.changedMillis.entrySet().stream()
+                .filter(change -> !shown.contains(change.getKey()))
+                .sorted(Map.Entry.<Key, Long>comparingByValue().reversed());
     }
 
     private static Row refreshed(Row row, Observation observation) {

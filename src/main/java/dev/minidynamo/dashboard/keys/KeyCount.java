@@ -14,18 +14,27 @@ import java.util.stream.Collectors;
 /**
  * The keys of a folder, as the counts of the nodes show them. For each set of owners, the count of
  * the owner in the middle is taken, so that one node which has missed writes or deletes does not
- * change the result.
+ * change the result. Owners that are known to be behind are left out of this.
  *
  * @param certain whether all owners that have answered have the same keys, and are enough for a
  *     read
  * @param sameSize whether these owners also have the same number of bytes
  * @param shares by node; none if the nodes have not counted
+ * @param missed the writes that nodes have missed which do not run
  */
-public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<String, Share> shares) {
+public record KeyCount(
+        Tally tally,
+        boolean certain,
+        boolean sameSize,
+        Map<String, Share> shares,
+        Map<String, Missed> missed) {
 
     KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
-        this(tally, certain, true, shares);
+        this(tally, certain, true, shares, Map.of());
     }
+
+    /** Of the keys that a node owns, how many were written since it stopped. */
+    public record Missed(long keys, long owned) {}
 
     /**
      * What one node has of these keys.
@@ -34,11 +43,24 @@ public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<Strin
      * @param old whether any of its copies lacks the last write
      * @param oldKeys how many are known to lack it
      * @param foreign how many of its copies belong to other nodes
+     * @param pending whether its count differs only because writes are under way
      */
-    public record Share(long keys, long owned, boolean old, long oldKeys, long foreign) {
+    public record Share(
+            long keys, long owned, boolean old, long oldKeys, long foreign, boolean pending) {
 
         Share(long keys, long owned, boolean old) {
-            this(keys, owned, old, 0, 0);
+            this(keys, owned, old, 0, 0, false);
+        }
+
+        Share asPending() {
+            return new Share(keys, keys - foreign, false, 0, foreign, true);
+        }
+
+        /**
+         * Whether the node lacks writes or deletes. Copies that it has to hand over are no fault.
+         */
+        public boolean differs() {
+            return old || current() != owned;
         }
 
         /** Returns the length of the bar: the keys that the node owns, and has up to date. */
@@ -71,10 +93,10 @@ public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<Strin
     /**
      * @param counts for each node that has answered, its tallies by their owners
      * @param enough whether these nodes are known to have every acknowledged write
-     * @param behind the nodes that have missed writes. The versions of the others differ only
-     *     because they have counted at different moments.
      */
-    static KeyCount of(Map<String, Map<String, Tally>> counts, boolean enough, Set<String> behind) {
+    static KeyCount of(
+            Map<String, Map<String, Tally>> counts, boolean enough, CountContext context) {
+        Set<String> behind = context.behind();
         Map<String, Tally> chosen = new HashMap<>();
         boolean agreed = true;
         boolean sameSize = true;
@@ -82,22 +104,53 @@ public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<Strin
                 counts.values().stream()
                         .flatMap(byOwners -> byOwners.keySet().stream())
                         .collect(Collectors.toSet())) {
-            List<Tally> tallies =
-                    counts.entrySet().stream()
-                            .filter(node -> isOwner(node.getKey(), owners))
-                            .map(node -> node.getValue().getOrDefault(owners, Tally.NONE))
-                            .sorted(
-                                    Comparator.comparingLong(Tally::keys)
-                                            .thenComparingLong(Tally::newestMillis))
-                            .toList();
-            Tally middle = tallies.isEmpty() ? Tally.NONE : tallies.get(tallies.size() / 2);
+            List<Tally> tallies = talliesOf(counts, owners, Set.of());
+            List<Tally> complete = talliesOf(counts, owners, behind);
+            List<Tally> trusted = complete.isEmpty() ? tallies : complete;
+            Tally middle = trusted.isEmpty() ? Tally.NONE : trusted.get(trusted.size() / 2);
             chosen.put(owners, middle);
             agreed &= tallies.stream().allMatch(one -> one.keyHash() == middle.keyHash());
             sameSize &= tallies.stream().allMatch(one -> one.bytes() == middle.bytes());
         }
         Map<String, Share> shares = new HashMap<>();
-        counts.keySet().forEach(node -> shares.put(node, share(node, counts, chosen, behind)));
-        return new KeyCount(sum(chosen), enough && agreed, sameSize, shares);
+        long writtenMillis =
+                counts.values().stream()
+                        .mapToLong(node -> sum(node).newestMillis())
+                        .max()
+                        .orElse(0);
+        for (String node : counts.keySet()) {
+            Share share = share(node, counts, chosen, behind);
+            shares.put(node, context.allowingForWrites(node, share, writtenMillis));
+        }
+        return new KeyCount(
+                sum(chosen), enough && agreed, sameSize, shares, missed(chosen, context.absent()));
+    }
+
+    /** Returns the tallies of the owners of some keys, smallest first. */
+    private static List<Tally> talliesOf(
+            Map<String, Map<String, Tally>> counts, String owners, Set<String> except) {
+        return counts.entrySet().stream()
+                .filter(node -> isOwner(node.getKey(), owners) && !except.contains(node.getKey()))
+                .map(node -> node.getValue().getOrDefault(owners, Tally.NONE))
+                .sorted(
+                        Comparator.comparingLong(Tally::keys)
+                                .thenComparingLong(Tally::newestMillis))
+                .toList();
+    }
+
+    private static Map<String, Missed> missed(Map<String, Tally> byOwners, Set<String> absent) {
+        Map<String, Missed> missed = new HashMap<>();
+        for (String node : absent) {
+            Tally owned =
+                    byOwners.entrySet().stream()
+                            .filter(keys -> isOwner(node, keys.getKey()))
+                            .map(Map.Entry::getValue)
+                            .reduce(Tally.NONE, Tally::plus);
+            if (owned.recent() > 0) {
+                missed.put(node, new Missed(owned.recent(), owned.keys()));
+            }
+        }
+        return missed;
     }
 
     /**
@@ -129,7 +182,7 @@ public record KeyCount(Tally tally, boolean certain, boolean sameSize, Map<Strin
                 differs |= own.keyHash() == newest.keyHash() && own.cellHash() != newest.cellHash();
             }
         }
-        return new Share(sum(has).keys(), owned, differs || oldKeys > 0, oldKeys, foreign);
+        return new Share(sum(has).keys(), owned, differs || oldKeys > 0, oldKeys, foreign, false);
     }
 
     /** Returns the tally of an owner that is not behind or, if all are, has most recent writes. */

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the last count of each list that is open in a browser, and decides when the nodes count it
@@ -34,9 +36,10 @@ final class KeyListCache {
     /**
      * One count of a list.
      *
-     * @param state the state before the count; null if a running node has failed to count
+     * @param state the state before the count
+     * @param provisional whether another count may differ even in the same state
      */
-    record Count(KeyListing listing, long atMillis, @Nullable State state) {}
+    record Count(KeyListing listing, long atMillis, State state, boolean provisional) {}
 
     /**
      * What the nodes report without counting. While it is the same, so is every list.
@@ -44,6 +47,10 @@ final class KeyListCache {
      * @param mostKeys the entries in the largest index, which a count has to go through
      */
     record State(long ringFingerprint, long mostKeys, List<NodeState> nodes) {
+
+        private Map<String, Boolean> behindByNode() {
+            return nodes.stream().collect(Collectors.toMap(NodeState::id, NodeState::behind));
+        }
 
         static State of(ClusterSnapshot snapshot) {
             return new State(
@@ -72,7 +79,7 @@ final class KeyListCache {
                     node.report().store().log().appended(),
                     node.report().store().liveKeys(),
                     snapshot.hintsFor(node.id()) > 0,
-                    snapshot.isBehind(node));
+                    snapshot.lagOf(node).behind());
         }
     }
 
@@ -98,9 +105,12 @@ final class KeyListCache {
             return null;
         }
         long pause = PAUSE_PER_KEY.toNanos() * state.mostKeys * lists.size();
+        if (!state.behindByNode().equals(last.count.state.behindByNode())) {
+            pause = 0; // the bars would contradict the heads of their columns
+        }
         boolean due =
                 !last.counting
-                        && !state.equals(last.count.state)
+                        && (last.count.provisional || !state.equals(last.count.state))
                         && now - last.countedNanos >= pause;
         lists.putLast(query, new Entry(last.count, last.countedNanos, now, last.counting || due));
         return due ? null : last.count;

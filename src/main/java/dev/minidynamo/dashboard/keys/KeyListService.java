@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 
 /** Makes the list of the page Keys from what each node counts of its own copies. */
 @Service
@@ -40,6 +40,7 @@ public class KeyListService {
     /** What the nodes have answered to one query. */
     private static final class Answers {
         final Map<String, KeyFolderPage> pages = new ConcurrentHashMap<>();
+        final Map<String, NodeReport> afterwards = new ConcurrentHashMap<>();
         final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
         /** Whether a node has not counted, but may do so if it is asked again. */
@@ -59,20 +60,20 @@ public class KeyListService {
 
     /** Counts a page now; throws a {@link KeysException} if no node answers. */
     public KeyListing list(KeysAddress address) {
-        return count(address).listing();
+        return count(address, poller.snapshot()).listing();
     }
 
     /** Like {@link #count}, but returns the last count unless a new one is due. */
-    Count sharedCount(KeysAddress address) {
-        Count last = cache.reuse(address.folderQuery(), KeyListCache.State.of(poller.snapshot()));
-        return last == null ? count(address) : last;
+    Count sharedCount(KeysAddress address, ClusterSnapshot snapshot) {
+        Count last = cache.reuse(address.folderQuery(), KeyListCache.State.of(snapshot));
+        return last == null ? count(address, snapshot) : last;
     }
 
     /** Like {@link #list}, with the time of the count. */
-    Count count(KeysAddress address) {
+    Count count(KeysAddress address, ClusterSnapshot snapshot) {
         KeyFolderQuery query = address.folderQuery();
         try {
-            Count count = count(query, address.cursor(), poller.snapshot());
+            Count count = count(query, address.cursor(), snapshot);
             cache.put(query, count);
             return count;
         } catch (RuntimeException e) {
@@ -83,7 +84,7 @@ public class KeyListService {
 
     private Count count(KeyFolderQuery query, String cursor, ClusterSnapshot snapshot) {
         long atMillis = System.currentTimeMillis();
-        long sinceMillis = snapshot.oldestHintMillis();
+        long sinceMillis = CountContext.sinceMillis(snapshot);
         Answers answers = new Answers();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             snapshot.running()
@@ -95,24 +96,21 @@ public class KeyListService {
         if (counted.isEmpty() || (!quorum && !answers.refusing.isEmpty())) {
             listing = keys.list(query, cursor, NOT_COUNTED);
         } else {
-            Set<String> behind =
-                    snapshot.running()
-                            .filter(snapshot::isBehind)
-                            .map(NodeSnapshot::id)
-                            .collect(Collectors.toSet());
+
             String caveat = quorum ? "" : KeysService.BELOW_QUORUM;
             listing =
                     KeyListing.of(
                             query,
                             answers.pages,
                             quorum && !mayAllLackAHint(snapshot, counted),
-                            behind,
+                            CountContext.of(snapshot, answers.afterwards),
                             caveat);
         }
         return new Count(
                 listing.withValues(keys.compare(listing.keys(), snapshot)),
                 atMillis,
-                answers.failed ? null : KeyListCache.State.of(snapshot));
+                KeyListCache.State.of(snapshot),
+                answers.failed || listing.hasPending());
     }
 
     private void ask(NodeSnapshot node, KeyFolderQuery query, long sinceMillis, Answers answers) {
@@ -128,6 +126,10 @@ public class KeyListService {
             KeyFolderPage page = answer.ok() ? answer.as(KeyFolderPage.class) : null;
             if (page != null) {
                 answers.pages.put(node.id(), page);
+                NodeReport report = http.status(node.view().address(), COUNT_TIMEOUT);
+                if (report != null) {
+                    answers.afterwards.put(node.id(), report);
+                }
             } else if (answer.isUnavailable()) {
                 answers.failed = true;
             } else {

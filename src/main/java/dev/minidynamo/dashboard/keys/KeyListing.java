@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One page of the list: folders, and then keys.
@@ -67,20 +68,6 @@ public record KeyListing(
                     : new Row(key, folder, parent, name, count, expiresAtMillis, List.of());
         }
 
-        /**
-         * Returns how much of the generated table is written while it goes into this folder, and
-         * else 100. The bars grow with it.
-         */
-        public int percentWritten(List<KeyJob> jobs) {
-            return jobs.stream()
-                    .filter(job ->
-                            job.result() == null && job.title().equals(SampleTable.JOB_TITLE))
-                    .filter(job -> job.list().prefix().equals(key))
-                    .mapToInt(KeyJob::percent)
-                    .min()
-                    .orElse(100);
-        }
-
         private Row withValuesOf(CellPreview copy) {
             boolean hasText =
                     copy.unreadable()
@@ -99,13 +86,12 @@ public record KeyListing(
      * Merges the pages of the nodes, which have one row more than the result.
      *
      * @param enough whether these nodes are known to have every acknowledged write
-     * @param behind those that have missed writes
      */
     static KeyListing of(
             KeyFolderQuery query,
             Map<String, KeyFolderPage> pages,
             boolean enough,
-            Set<String> behind,
+            CountContext context,
             String caveat) {
         NavigableMap<String, Map<String, KeyFolderPage.Row>> byName = new TreeMap<>(query::compare);
         Map<String, Map<String, Tally>> totals = new HashMap<>();
@@ -123,9 +109,9 @@ public record KeyListing(
         }
         List<Row> rows =
                 byName.values().stream()
-                        .map(byNode -> merge(query, pages.keySet(), byNode, enough, behind))
+                        .map(byNode -> merge(query, pages.keySet(), byNode, enough, context))
                         .toList();
-        return new KeyListing(rows, KeyCount.of(totals, enough, behind), next, caveat);
+        return new KeyListing(rows, KeyCount.of(totals, enough, context), next, caveat);
     }
 
     /** A folder that has only one key is shown as this key. */
@@ -134,11 +120,11 @@ public record KeyListing(
             Set<String> nodes,
             Map<String, KeyFolderPage.Row> byNode,
             boolean enough,
-            Set<String> behind) {
+            CountContext context) {
         Map<String, Map<String, Tally>> counts = new HashMap<>();
         nodes.forEach(node -> counts.put(node, Map.of()));
         byNode.forEach((node, row) -> counts.put(node, row.byOwners()));
-        KeyCount count = KeyCount.of(counts, enough, behind);
+        KeyCount count = KeyCount.of(counts, enough, context);
         KeyFolderPage.Row newest =
                 Collections.max(
                         byNode.values(), Comparator.comparingLong(row -> sum(row).newestMillis()));
@@ -156,18 +142,18 @@ public record KeyListing(
             boolean owner =
                     newest.byOwners().keySet().stream()
                             .anyMatch(owners -> KeyCount.isOwner(node, owners));
-            shares.put(
-                    node,
+            KeyCount.Share share =
                     new KeyCount.Share(
                             row == null ? 0 : 1,
                             owner ? 1 : 0,
-                            row != null && sum(row).newestMillis() < tally.newestMillis()));
+                            row != null && sum(row).newestMillis() < tally.newestMillis());
+            shares.put(node, context.allowingForWrites(node, share, tally.newestMillis()));
         }
         return Row.of(
                 newest.key(),
                 false,
                 query.prefix(),
-                new KeyCount(tally, count.certain(), shares),
+                new KeyCount(tally, count.certain(), true, shares, count.missed()),
                 newest.expiresAtMillis());
     }
 
@@ -209,6 +195,15 @@ public record KeyListing(
         } catch (IllegalArgumentException e) {
             throw new KeysException("The cursor in this address is not valid.");
         }
+    }
+
+    /**
+     * Whether a difference was taken for a write under way, which only a later count can confirm.
+     */
+    boolean hasPending() {
+        return Stream.concat(Stream.ofNullable(total), rows.stream().map(Row::count))
+                .flatMap(count -> count.shares().values().stream())
+                .anyMatch(KeyCount.Share::pending);
     }
 
     /** Returns the keys of the rows that are no folders. */

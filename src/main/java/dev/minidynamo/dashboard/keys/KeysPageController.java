@@ -5,10 +5,12 @@ import dev.minidynamo.api.JsonLineWriter;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyExport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.dashboard.keys.Uploads.Upload;
+import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.store.model.Key;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,7 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Serves the page Keys, its forms and its downloads. A change that succeeds redirects to the page;
@@ -316,16 +318,19 @@ class KeysPageController {
     }
 
     private ModelAndView withList(
-            String template, KeysAddress address, Function<KeysAddress, Count> counter) {
+            String template,
+            KeysAddress address,
+            BiFunction<KeysAddress, ClusterSnapshot, Count> counter) {
+        EventStreamHub.Moment moment = frame.moment();
         ModelMap list = new ModelMap("address", address);
         try {
-            Count count = counter.apply(address);
+            Count count = counter.apply(address, moment.snapshot());
             list.addAttribute("listing", count.listing())
                     .addAttribute("countedAt", count.atMillis());
         } catch (KeysException e) {
             list.addAttribute("listProblem", e.sentence());
         }
-        return frame.view(template)
+        return frame.view(template, moment)
                 .addAllObjects(list)
                 .addObject("prefixParts", KeyPart.of(address.prefix()))
                 .addObject("jobs", shownJobs());

@@ -1,7 +1,6 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeRoom;
@@ -31,29 +30,33 @@ import java.util.UUID;
 @Component
 class KeysPageFrame {
 
-    private final ClusterPoller poller;
     private final EventStreamHub hub;
     private final Settings settings;
 
     /** Spring's proxy for the current request. */
     private final HttpServletRequest request;
 
-    KeysPageFrame(
-            ClusterPoller poller,
-            EventStreamHub hub,
-            Settings settings,
-            HttpServletRequest request) {
-        this.poller = poller;
+    KeysPageFrame(EventStreamHub hub, Settings settings, HttpServletRequest request) {
+
         this.hub = hub;
         this.settings = settings;
         this.request = request;
     }
 
+    EventStreamHub.Moment moment() {
+        return hub.moment();
+    }
+
     ModelAndView view(String template) {
-        ClusterSnapshot snapshot = poller.snapshot();
+        return view(template, moment());
+    }
+
+    ModelAndView view(String template, EventStreamHub.Moment moment) {
+        ClusterSnapshot snapshot = moment.snapshot();
         return new ModelAndView(template)
                 .addObject("readOnly", settings.readOnly())
-                .addObject("values", hub.values())
+                .addAllObjects(moment.state())
+                .addObject("sampledAt", snapshot.atMillis())
                 .addObject("config", snapshot.config())
                 .addObject("nodes", snapshot.nodes())
                 .addObject("rooms", snapshot.nodes().stream().map(NodeRoom::of).toList())

@@ -199,7 +199,10 @@ public class KeysService {
         }
         ClusterCopies all =
                 copies.assemble(
-                        snapshot.shown().ids(), snapshot.ring(), System.currentTimeMillis());
+                        snapshot.shown().ids(),
+                        id -> snapshot.runs(id.value()),
+                        snapshot.ring(),
+                        System.currentTimeMillis());
         return keys.stream()
                 .collect(Collectors.toMap(key -> key, key -> all.compare(key, snapshot.ring())));
     }

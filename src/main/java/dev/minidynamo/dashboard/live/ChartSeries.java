@@ -1,10 +1,11 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
+import dev.minidynamo.dashboard.cluster.NodeLag;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 
@@ -13,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The data of the charts: the last five minutes, with one point per second. */
 public final class ChartSeries {
@@ -29,7 +32,9 @@ public final class ChartSeries {
      * One point: the requests per second of all nodes together, and the highest latencies of any
      * node in ms, which are null if there were no requests.
      *
-     * @param divergenceKnown if false, {@code divergence} is only a lower bound
+     * @param lacking the keys that each node is known to lack; see {@link NodeLag}
+     * @param divergence their sum
+     * @param divergenceKnown whether this sum is exact
      */
     public record Sample(
             long t,
@@ -38,16 +43,18 @@ public final class ChartSeries {
             @Nullable Double p50,
             @Nullable Double p99,
             Map<String, Long> hints,
+            Map<String, Long> lacking,
             long divergence,
             boolean divergenceKnown) {}
 
-    /** An event of a node or, with the node {@link #NETWORK}, the start or end of a split. */
+    /** A new state of a node or, with the node {@link #NETWORK}, the start or end of a split. */
     public record Mark(long t, String node, String what) {}
 
     private final Map<String, NodeReport> previousReports = new HashMap<>();
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Deque<Mark> marks = new ArrayDeque<>();
     private final Map<String, String> lastMarks = new HashMap<>();
+    private final Set<String> everUp = new HashSet<>();
 
     public synchronized Sample add(ClusterSnapshot snapshot) {
         long now = snapshot.atMillis();
@@ -55,8 +62,16 @@ public final class ChartSeries {
         samples.addLast(sample);
         boolean split = NetworkSplit.of(snapshot).filter(NetworkSplit::cut).isPresent();
         mark(now, NETWORK, split ? "split" : "up");
+        snapshot.running().forEach(node -> everUp.add(node.id()));
+        for (String id : List.copyOf(everUp)) {
+            if (snapshot.node(id).isEmpty()) {
+                mark(now, id, "up");
+                everUp.remove(id);
+            }
+        }
+        snapshot.nodes().forEach(node -> mark(now, node.id(), stateOf(snapshot, node)));
         samples.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
-        marks.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
+        removeOldMarks(now);
         return sample;
     }
 
@@ -65,13 +80,16 @@ public final class ChartSeries {
         double errors = 0;
         long p50 = 0;
         long p99 = 0;
-        long divergence = 0;
+        boolean known = true;
+        Map<String, Long> lacking = new LinkedHashMap<>();
         Map<String, Long> hints = new LinkedHashMap<>();
         for (NodeSnapshot node : snapshot.nodes()) {
             String id = node.id();
             NodeReport now = node.report();
             hints.put(id, snapshot.hintsFor(id));
-            divergence += now.differing();
+            NodeLag lag = snapshot.lagOf(node);
+            lacking.put(id, lag.keys());
+            known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
                 previousReports.remove(
                         id); // otherwise its next rate would be averaged over the pause
@@ -88,7 +106,6 @@ public final class ChartSeries {
                 }
             }
         }
-        boolean known = snapshot.isDivergenceKnown();
         return new Sample(
                 snapshot.atMillis(),
                 ops,
@@ -96,7 +113,8 @@ public final class ChartSeries {
                 ops > 0 ? (Double) (p50 / 1000.0) : null,
                 ops > 0 ? (Double) (p99 / 1000.0) : null,
                 hints,
-                known ? divergence : snapshot.copies().differing(),
+                lacking,
+                lacking.values().stream().mapToLong(Long::longValue).sum(),
                 known);
     }
 
@@ -121,21 +139,27 @@ public final class ChartSeries {
                 + coordinator.readsUnavailable();
     }
 
-    /**
-     * Records when a process comes up, pauses or ends. The points of the charts are a second apart
-     * and could miss it.
-     */
-    public synchronized void add(NodeProcessEvent event) {
-        String node = event.node().value();
-        String previous = lastMarks.getOrDefault(node, "up");
-        String what =
-                switch (event.state()) {
-                    case UP -> "up";
-                    case PAUSED -> "paused";
-                    case KILLED, CRASHED, STOPPED -> "down";
-                    case STARTING, UNKNOWN -> previous;
-                };
-        mark(event.atMillis(), node, what);
+    private String stateOf(ClusterSnapshot snapshot, NodeSnapshot node) {
+        return switch (node.condition()) {
+            case UP ->
+                    snapshot.catchUpOf(node).isPresent() && snapshot.keys() > 0
+                            ? CatchUpProgress.WORD
+                            : "up";
+            case PAUSED -> "paused";
+            case DOWN, STARTING, UNKNOWN -> everUp.contains(node.id()) ? "down" : "up";
+            case SUSPECT, CUT_OFF, DISK_FULL -> "up";
+        };
+    }
+
+    /** Keeps the mark of each state that lasts into the last five minutes. */
+    private void removeOldMarks(long nowMillis) {
+        Set<String> superseded = new HashSet<>();
+        for (Mark mark : List.copyOf(marks).reversed()) {
+            if (nowMillis - mark.t() > MAX_AGE_MILLIS
+                    && (!superseded.add(mark.node()) || mark.what().equals("up"))) {
+                marks.remove(mark);
+            }
+        }
     }
 
     private void mark(long atMillis, String node, String what) {

@@ -85,7 +85,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                                 snapshot.nodes().stream()
                                         .filter(n -> n.condition() == condition)
                                         .toList());
-                addClause(faults, nodes, phrase(condition));
+                addClause(faults, nodes, condition.phrase());
             }
         }
         if (split.isEmpty()) {
@@ -111,15 +111,6 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             }
         }
         return faults;
-    }
-
-    private static String phrase(NodeCondition condition) {
-        return switch (condition) {
-            case SUSPECT -> "slow to answer";
-            case DISK_FULL -> "out of disk space";
-            case UNKNOWN -> "not answering";
-            default -> condition.word();
-        };
     }
 
     private static void addClause(List<String> faults, List<String> nodes, String phrase) {
@@ -166,7 +157,8 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     /** Says which requests fail; returns {@code otherwise} if none do. */
     private String describeFailingRequests(String otherwise) {
         if (!snapshot.availability().takesWrites() && !snapshot.availability().answersReads()) {
-            return "reads and writes are refused";
+            return "reads and writes are refused (R=%d, W=%d)"
+                    .formatted(snapshot.config().r(), snapshot.config().w());
         }
         List<String> failing = new ArrayList<>();
         if (!snapshot.availability().takesWrites()) {
@@ -175,7 +167,9 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             failing.add("new keys are refused");
         } else if (!snapshot.availability().refusingWrites().isEmpty()) {
             failing.add(
-                    "writes succeed only through "
+                    "writes with W="
+                            + snapshot.config().w()
+                            + " succeed only through "
                             + DisplayFormat.list(snapshot.availability().takingWrites()));
         }
         if (!snapshot.availability().answersReads()) {

@@ -3,7 +3,6 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
@@ -43,13 +42,13 @@ public final class EventStreamHub {
     /** Bounds the memory for a page that does not read. */
     static final int MAX_QUEUED_EVENTS = 256;
 
-    private final ClusterPoller poller;
     private final EventTimeline timeline;
     private final TrafficGenerator traffic;
     private final ChartSeries charts = new ChartSeries();
     private final Map<String, String> actionsInProgress = new TreeMap<>();
     private final Map<String, Long> partVersions = new TreeMap<>();
     private final List<Page> pages = new CopyOnWriteArrayList<>();
+    private ClusterSnapshot shown;
     private Map<String, String> values;
 
     /** Pages compare this time with the one they know, to detect a restart of the dashboard. */
@@ -61,24 +60,20 @@ public final class EventStreamHub {
      */
     private long lastVersion = System.currentTimeMillis();
 
-    public EventStreamHub(
-            ClusterPoller poller,
-            EventTimeline timeline,
-            ProcessSupervisor supervisor,
-            TrafficGenerator traffic) {
-        this.poller = poller;
+    public EventStreamHub(ClusterPoller poller, EventTimeline timeline, TrafficGenerator traffic) {
+
         this.timeline = timeline;
         this.traffic = traffic;
-        this.values = valuesOf(poller.snapshot());
+        this.shown = poller.snapshot();
+        this.values = valuesOf(shown);
         poller.onSnapshot(this::onSnapshot);
         timeline.onEvent(event -> publish("timeline", event));
-        supervisor.onEvent(charts::add);
     }
 
     /** Shows the action in progress on a node; an empty text removes it. */
     public synchronized void showAction(String node, String text) {
         actionsInProgress.put(node, text);
-        refresh(poller.snapshot(), null);
+        refresh(shown, null);
     }
 
     /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */
@@ -105,6 +100,7 @@ public final class EventStreamHub {
         Map<String, String> current = valuesOf(snapshot);
         Map<String, String> changes = new TreeMap<>(current);
         changes.entrySet().removeAll(values.entrySet());
+        shown = snapshot;
         values = current;
         Map<String, Object> delta = new LinkedHashMap<>();
         delta.put("values", changes);
@@ -129,9 +125,12 @@ public final class EventStreamHub {
                 "parts", new TreeMap<>(partVersions));
     }
 
-    /** Returns the current texts of {@link LivePageTexts} and of the traffic, by name. */
-    public synchronized Map<String, String> values() {
-        return values;
+    /** A snapshot, and the {@link #state} that was made from it. */
+    public record Moment(ClusterSnapshot snapshot, Map<String, Object> state) {}
+
+    /** Returns what the open pages show now. A page must render all its parts from one moment. */
+    public synchronized Moment moment() {
+        return new Moment(shown, state());
     }
 
     private synchronized void publish(String name, Object body) {

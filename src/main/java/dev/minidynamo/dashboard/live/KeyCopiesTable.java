@@ -57,9 +57,9 @@ public record KeyCopiesTable(
     /** One key, with its place on the ring and the way from there to its owners. */
     public record KeyRow(EncodedKey key, String label, RingWalk walk, List<CopyCell> cells) {
 
-        /** Returns the label in the parts between which a line may break. */
+        /** Returns the label in the parts between which a line may break. A long number is one. */
         public List<String> labelParts() {
-            return List.of(label.split("(?<=[/:…])"));
+            return List.of(label.split("(?<=[/:…])|(?<!\\d)(?=\\d{5})|(?<=\\d{5})(?!\\d)"));
         }
     }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * updated page and a reloaded one look the same. Some entries are the values of HTML attributes; an
  * empty text means that the attribute is absent.
  */
-final class LivePageTexts {
+public final class LivePageTexts {
 
     private final Map<String, String> values = new TreeMap<>();
     private final ClusterSnapshot snapshot;
@@ -47,7 +47,8 @@ final class LivePageTexts {
      *
      * @param actionsInProgress the actions in progress by node, such as "killing…"
      */
-    static Map<String, String> of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
+    public static Map<String, String> of(
+            ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
         LivePageTexts live = new LivePageTexts(snapshot);
         long page =
                 snapshot.ring().fingerprint()
@@ -106,7 +107,8 @@ final class LivePageTexts {
 
         NodeReport report = node.report();
         long reportedAt = node.answering() ? snapshot.atMillis() : node.lastReport().atMillis();
-        Map<String, String> figures = figures(node.view().id(), report, reportedAt);
+        Map<String, String> figures = figures(report, reportedAt);
+        figures.put("divergence", snapshot.lagOf(node).text());
         if (report.store().snapshot().atMillis() == 0 && hasLoadedSnapshot(node)) {
             figures.put("snapshot", "before its start");
         }
@@ -122,7 +124,7 @@ final class LivePageTexts {
     }
 
     /** Returns the figures of a node, from its last report. */
-    private Map<String, String> figures(NodeId id, NodeReport node, long now) {
+    private Map<String, String> figures(NodeReport node, long now) {
         StoreStatus store = node.store();
         String segments = DisplayFormat.count(store.log().segments(), "segment");
         Map<String, String> figures = new TreeMap<>();
@@ -136,7 +138,6 @@ final class LivePageTexts {
         figures.put("sync", DisplayFormat.micros(store.log().syncP99Nanos() / 1000));
         figures.put("snapshot", DisplayFormat.ago(store.snapshot().atMillis(), now));
         figures.put("ae", antiEntropy(node.antiEntropy(), now));
-        figures.put("divergence", divergence(id, node));
         figures.put("clock", DisplayFormat.signedMillis(node.clock().offsetMillis()));
         figures.put("uptime", DisplayFormat.duration(now - node.startedMillis()));
         figures.put("version", version(node));
@@ -190,17 +191,6 @@ final class LivePageTexts {
 
     private static String version(NodeReport node) {
         return Objects.toString(node.build(), "unknown");
-    }
-
-    private String divergence(NodeId id, NodeReport node) {
-        if (snapshot.isDivergenceKnown()) {
-            return DisplayFormat.number(node.differing());
-        }
-        long differing =
-                snapshot.copies().rows().stream()
-                        .filter(row -> row.differs() && row.owners().contains(id))
-                        .count();
-        return differing == 0 ? "unknown" : "at least " + DisplayFormat.number(differing);
     }
 
     /** Returns how many hints a node has received since it started, if any. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.STARTING;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
@@ -30,93 +31,110 @@ class EventTimelineTest {
                     ProcessSupervisor.ofAgents(
                             SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
 
-    private void add(long atMillis, String node, ProcessState state, String text) {
-        timeline.add(new NodeProcessEvent(atMillis, new NodeId(node), state, text));
-    }
-
     private List<String> texts() {
-        return timeline.newestFirst().stream().map(EventTimeline.Event::text).toList();
+        return timeline.newestFirst().reversed().stream()
+                .map(event -> event.node() + " " + event.text())
+                .toList();
     }
 
-    /** Returns a cluster whose nodes have just started, and report events of these kinds. */
-    private static ClusterSnapshot reporting(ClusterSnapshot cluster, String... kindsByNode) {
-        for (int i = 0; i < kindsByNode.length; i++) {
-            List<NodeEvent> events = new ArrayList<>();
-            for (String kind : kindsByNode[i].split(" ")) {
-                events.add(new NodeEvent(events.size() + 1, NOW + events.size(), kind, kind));
-            }
-            cluster =
-                    told(
-                            cluster,
-                            "n" + (i + 1),
-                            Map.of("startedMillis", NOW - 1, "events", events));
+    /** Adds events such as "kind: text" to the report of a node. */
+    private static ClusterSnapshot reporting(
+            ClusterSnapshot cluster, String node, String... lines) {
+        List<NodeEvent> events = new ArrayList<>();
+        for (String line : lines) {
+            String[] parts = line.split(": ", 2);
+            events.add(
+                    new NodeEvent(events.size() + 1, NOW + events.size() + 1, parts[0], parts[1]));
         }
-        return cluster;
+        return told(cluster, node, Map.of("startedMillis", NOW - 1, "events", events));
     }
 
     @Test
     void aStartThatSucceedsIsOneEvent() {
-        String usual = "blank peer_down peer_up";
-        add(NOW, "n1", ProcessState.STARTING, "is starting");
-        timeline.addEventsOf(reporting(snapshot(UP, UP, STARTING), usual, usual));
+        timeline.addEventsOf(snapshot(UP, UP, STARTING));
         assertThat(texts()).isEmpty();
 
-        timeline.addEventsOf(reporting(healthy(3), usual, usual, usual));
-        timeline.addEventsOf(reporting(healthy(3), usual + " synchronised"));
-        assertThat(texts()).containsExactly("3 nodes are up, and began without data");
-
-        timeline.addEventsOf(reporting(healthy(3), usual + " synchronised peer_down"));
-        assertThat(texts()).startsWith("peer_down");
+        timeline.addEventsOf(
+                reporting(healthy(3), "n1", "peer_up: n3 is up.", "synchronised: Has caught up."));
+        assertThat(texts()).containsExactly("all 3 nodes are up");
     }
 
     @Test
-    void aStartInWhichOnlySomeFoldersAreEmptyIsListedInFull() {
-        timeline.addEventsOf(reporting(healthy(3), "blank", "peer_up"));
-        assertThat(texts()).containsExactlyInAnyOrder("blank", "peer_up");
+    void aStartNamesTheOnlyNodeWithAnEmptyDisk() {
+        timeline.addEventsOf(reporting(healthy(3), "n2", "blank: Began with an empty folder."));
+        assertThat(texts()).contains("n2 started with an empty disk");
     }
 
     @Test
-    void aStartThatDoesNotEndIsListedInFull() {
-        ClusterSnapshot stuck = reporting(snapshot(UP, UP, STARTING), "peer_down problem");
+    void aStartThatDoesNotEndNamesTheNode() {
+        ClusterSnapshot stuck = snapshot(UP, UP, STARTING);
         timeline.addEventsOf(stuck);
-        assertThat(texts()).containsExactly("problem");
-
-        long later = System.currentTimeMillis() + ClusterStart.MAX_MILLIS;
-        timeline.addEventsOf(new ClusterSnapshot(later, stuck.ring(), stuck.nodes(), List.of()));
-        assertThat(texts()).containsExactly("problem", "peer_down");
+        timeline.addEventsOf(
+                new ClusterSnapshot(
+                        NOW + NodeHistory.MAX_START_MILLIS,
+                        stuck.ring(),
+                        stuck.nodes(),
+                        List.of()));
+        assertThat(texts()).containsExactly("n3 is starting");
     }
 
     @Test
-    void eventsAreSortedByTimeAndNotByArrival() {
-        add(3000, "n1", ProcessState.UP, "third");
-        add(1000, "n2", ProcessState.KILLED, "first");
-        add(2000, "n3", ProcessState.PAUSED, "second");
-        assertThat(texts()).containsExactly("third", "second", "first");
+    void anEndIsListedWithTheSnapshotThatShowsItEvenIfTheNodeIsStartingAgain() {
+        timeline.addEventsOf(healthy(3));
+        timeline.onProcessEvent(
+                new NodeProcessEvent(
+                        NOW, new NodeId("n2"), ProcessState.CRASHED, "ended by itself"));
+        timeline.onProcessEvent(
+                new NodeProcessEvent(NOW, new NodeId("n3"), ProcessState.KILLED, "is killed"));
+        timeline.addEventsOf(healthy(3));
+        assertThat(texts()).hasSize(1);
+
+        timeline.addEventsOf(snapshot(UP, STARTING, DOWN));
+        assertThat(texts()).endsWith("n2 ended by itself", "n2 is starting", "n3 was killed");
     }
 
     @Test
-    void repeatedEventsAreCombinedAndCounted() {
-        List<EventTimeline.Event> told = new ArrayList<>();
-        timeline.onEvent(told::add);
-        timeline.add("n1", "hints", "hint stored", "1 hint stored.");
-        timeline.add("n2", "hints", "hint stored", "4 hints stored.");
-        timeline.add("n1", "hints", "hint stored", "12 hints stored.");
-        assertThat(texts()).containsExactly("13 hints stored.", "4 hints stored.");
-        assertThat(timeline.newestFirst().getFirst().times()).isOne();
-        assertThat(told.getLast().id()).isEqualTo(told.getFirst().id());
-
-        timeline.add("n1", "storage", "snapshot", "It took 3 ms.");
-        timeline.add("n1", "storage", "snapshot", "It took 5 ms.");
-        assertThat(timeline.newestFirst().getFirst().times()).isEqualTo(2);
-    }
-
-    @Test
-    void eventsAboutOtherNodesOrWithOthersInBetweenAreNotCombined() {
-        timeline.add("n1", "membership", "peer down", "n2 is down.");
-        timeline.add("n1", "membership", "peer down", "n3 is down.");
-        timeline.add("n1", "membership", "peer up", "n3 is up.");
-        timeline.add("n1", "membership", "peer down", "n3 is down.");
+    void aBrokenLinkBetweenHealthyNodesIsListedOnce() {
+        Map<String, Object> peers =
+                Map.of("peers", List.of(Map.of("id", "n3", "liveness", "DOWN")));
+        ClusterSnapshot broken = told(healthy(3), "n1", Map.of("peers", peers));
+        List.of(healthy(3), broken, broken, healthy(3)).forEach(timeline::addEventsOf);
         assertThat(texts())
-                .containsExactly("n3 is down.", "n3 is up.", "n3 is down.", "n2 is down.");
+                .containsExactly("all 3 nodes are up", "n1 cannot reach n3", "n1 reaches n3 again");
+    }
+
+    @Test
+    void reportsAreCombinedUnlessTheyAreAboutOtherNodesAndAreSortedByTime() {
+        ClusterSnapshot cluster =
+                reporting(
+                        healthy(3),
+                        "n1",
+                        "pulled: 1 key pulled by anti-entropy.",
+                        "pulled: 1200 keys pulled by anti-entropy.",
+                        "hint_lost: 100000 hints for n2 lost.",
+                        "hint_lost: 1 hint for n3 lost.",
+                        "snapshot: It took 3 ms.",
+                        "snapshot: It took 5 ms.");
+        timeline.addEventsOf(cluster);
+        timeline.addEventsOf(cluster);
+
+        assertThat(texts())
+                .containsExactly(
+                        "all 3 nodes are up",
+                        "n1 pulled 1,201 keys by anti-entropy",
+                        "n1 reports: 100,000 hints for n2 lost.",
+                        "n1 reports: 1 hint for n3 lost.",
+                        "n1 wrote a snapshot of its index");
+        assertThat(timeline.newestFirst())
+                .map(EventTimeline.Event::times)
+                .containsExactly(2, 1, 1, 1, 1);
+    }
+
+    @Test
+    void theOldestEventMakesRoom() {
+        for (int i = 0; i <= EventTimeline.MAX_EVENTS; i++) {
+            timeline.add("n1", "other", "test", "event " + i);
+        }
+        assertThat(texts()).hasSize(EventTimeline.MAX_EVENTS).startsWith("n1 event 1");
     }
 }

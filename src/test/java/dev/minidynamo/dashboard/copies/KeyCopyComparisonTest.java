@@ -6,6 +6,8 @@ import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.LocalCopiesReport.Hint;
 import dev.minidynamo.api.LocalCopiesReport.KeyState;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -65,7 +67,7 @@ class KeyCopyComparisonTest {
                         : new KeyState(KEY.bytes(), preview, null, List.of());
         List<KeyState> keys = has.equals("?") ? List.of() : List.of(state);
         return LatestNodeCopiesReport.NONE.after(
-                new LocalCopiesReport(1, keys, false, 0, null, null), 0);
+                new LocalCopiesReport(1, keys, false, 0, null, null), 60_000);
     }
 
     @ParameterizedTest
@@ -92,5 +94,25 @@ class KeyCopyComparisonTest {
         assertThat(comparison.holdings().stream().map(Holding::state).map(Enum::name))
                 .containsExactly(states.split(" "));
         assertThat(comparison.differs()).isEqualTo(differs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, n1, CURRENT OLD PENDING",
+        "100, n4, PENDING OLD PENDING",
+        "3000, n1, CURRENT OLD OLD"
+    })
+    void aWriteIsUnderWayToAnOwnerUntilItIsOldOrAHintForThatOwner(
+            long ageMillis, String storedOn, String states) {
+        ClusterSnapshot cluster =
+                new SampleCopies()
+                        .copy("tea", "rose", 9_000, "n1", "n2", "n3")
+                        .copy("tea", "green", ageMillis, storedOn)
+                        .hint("tea", "green", ageMillis, "n1", "n2")
+                        .in(SampleSnapshots.healthy(3));
+
+        assertThat(cluster.copies().rows().getFirst().holdings())
+                .map(holding -> holding.state().name())
+                .containsExactly(states.split(" "));
     }
 }

@@ -36,7 +36,7 @@ class RecentKeyRowSelectorTest {
 
     private void pass(long millis) {
         now += millis;
-        selector.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
+        selector.update(new RecentKeyRowSelector.Observation(now, changed, chosen), _ -> true);
     }
 
     private String rows() {
@@ -62,9 +62,9 @@ class RecentKeyRowSelectorTest {
     @Test
     void theKeysOfAnEarlierRunGiveWayAtOnce() {
         RecentKeyRowSelector restarted = new RecentKeyRowSelector();
-        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
+        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen), _ -> true);
         changed.put(Key.utf8("X"), now);
-        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen));
+        restarted.update(new RecentKeyRowSelector.Observation(now, changed, chosen), _ -> true);
         assertThat(restarted.keys()).map(Key::toString).containsExactly("hgfedcbX".split(""));
     }
 

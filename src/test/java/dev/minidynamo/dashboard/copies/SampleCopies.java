@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Builds what the nodes of a sample cluster report about their copies. */
 public final class SampleCopies {
@@ -103,5 +104,15 @@ public final class SampleCopies {
                 cluster.links(),
                 new ClusterCopies(reports, rows),
                 0);
+    }
+
+    /** Lets a poller ask a node without a network. The answer is null if the node is silent. */
+    public static void poll(
+            CopyPoller poller,
+            NodeId node,
+            long nowMillis,
+            Function<LocalCopiesReport.Query, LocalCopiesReport> route) {
+        poller.update(
+                node, nowMillis, route.apply(poller.query()), LatestNodeCopiesReport.Status.SILENT);
     }
 }

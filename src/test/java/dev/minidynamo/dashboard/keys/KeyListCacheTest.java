@@ -37,7 +37,7 @@ class KeyListCacheTest {
     }
 
     private static Count count(State state) {
-        return new Count(new KeyListing(List.of(), null, null, ""), 0, state);
+        return new Count(new KeyListing(List.of(), null, null, ""), 0, state, false);
     }
 
     private static State after(long writes) {
@@ -86,8 +86,16 @@ class KeyListCacheTest {
     }
 
     @Test
+    void aNodeThatHasCaughtUpIsCountedWithoutAPause() {
+        KeyListCache.NodeState behind = new KeyListCache.NodeState("n1", 0, 0, 0, true, true);
+        cache.put(list(0), count(new State(0, KEYS, List.of(behind))));
+
+        assertThat(cache.reuse(list(0), after(1))).isNull();
+    }
+
+    @Test
     void aFailedCountIsRepeatedByOneVisitorWhileTheOthersGetTheLastOne() {
-        Count failed = count(null);
+        Count failed = new Count(count(after(0)).listing(), 0, after(0), true);
         cache.put(list(0), failed);
         seconds = 3;
 

@@ -31,6 +31,7 @@ class KeyListingTest {
     private static final KeyFolderQuery QUERY = new KeyFolderQuery("", "", "", 3);
     private static final String FIRST = "n1 n2 n3";
     private static final String SECOND = "n2 n3 n4";
+    private static final CountContext QUIET = new CountContext(Set.of(), Set.of(), 1_000);
 
     private static Tally keys(long count) {
         return new Tally(count, 10 * count, count, 1);
@@ -62,7 +63,7 @@ class KeyListingTest {
                         "n4",
                         folder(Map.of(SECOND, keys(4))));
 
-        KeyCount count = KeyListing.of(QUERY, pages, true, Set.of(), "").rows().getFirst().count();
+        KeyCount count = KeyListing.of(QUERY, pages, true, QUIET, "").rows().getFirst().count();
 
         assertThat(count.tally().keys()).isEqualTo(11);
         assertThat(count.tally().bytes()).isEqualTo(110);
@@ -76,7 +77,7 @@ class KeyListingTest {
                                 new Share(11, 11, false),
                                 "n4",
                                 new Share(4, 4, false)));
-        assertThat(KeyListing.of(QUERY, pages, false, Set.of(), "").total().about())
+        assertThat(KeyListing.of(QUERY, pages, false, QUIET, "").total().about())
                 .isEqualTo("about ");
     }
 
@@ -87,12 +88,7 @@ class KeyListingTest {
         KeyFolderPage other = folder(Map.of(FIRST, new Tally(keys, 10 * keys, hash, 1)));
 
         KeyCount count =
-                KeyListing.of(
-                                QUERY,
-                                Map.of("n1", whole, "n2", other, "n3", whole),
-                                true,
-                                Set.of(),
-                                "")
+                KeyListing.of(QUERY, Map.of("n1", whole, "n2", other, "n3", whole), true, QUIET, "")
                         .total();
 
         assertThat(count.tally().keys()).isEqualTo(7);
@@ -121,7 +117,7 @@ class KeyListingTest {
         return KeyCount.of(
                 Map.of("n1", whole, "n2", Map.of(FIRST, ofN2), "n3", whole),
                 true,
-                behind ? Set.of("n2") : Set.of());
+                behind ? new CountContext(Set.of("n2"), Set.of(), 0) : QUIET);
     }
 
     private static String shareOf(Tally ofN2, boolean behind) {
@@ -149,7 +145,7 @@ class KeyListingTest {
                                 "n4",
                                 page(0)),
                         true,
-                        Set.of(),
+                        QUIET,
                         "");
 
         assertThat(listing.rows()).extracting(KeyListing.Row::name).containsExactly("z/only", "a");
@@ -185,7 +181,7 @@ class KeyListingTest {
         KeyFolderQuery query = new KeyFolderQuery("", "", "", 9);
 
         KeyListing listing =
-                KeyListing.of(query, Map.of("n1", page(1, "a", "b", "c", "d")), true, Set.of(), "");
+                KeyListing.of(query, Map.of("n1", page(1, "a", "b", "c", "d")), true, QUIET, "");
 
         assertThat(listing.withValues(copies).rows())
                 .extracting(KeyListing.Row::name, KeyListing.Row::values)

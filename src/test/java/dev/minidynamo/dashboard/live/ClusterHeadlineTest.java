@@ -45,7 +45,8 @@ class ClusterHeadlineTest {
         assertThat(headline(hinted(1, UP, UP, UP)))
                 .isEqualTo("All 3 nodes are up; n1 keeps 1 hint for n2.");
         assertThat(headline(snapshot(UP, DOWN, PAUSED)))
-                .isEqualTo("n2 is down and n3 is paused, so reads and writes are refused.");
+                .isEqualTo(
+                        "n2 is down and n3 is paused, so reads and writes are refused (R=2, W=2).");
         assertThat(headline(snapshot(UP, UP, DOWN, DOWN, DOWN)))
                 .isEqualTo("n3, n4 and n5 are down, so some keys cannot be read.");
     }
@@ -56,8 +57,8 @@ class ClusterHeadlineTest {
                 .isEqualTo("The link between n1 and n2 is cut, but writes go on.");
         assertThat(headline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3")))
                 .isEqualTo(
-                        "The network is split (n1 | n2, n3), so writes succeed only through n2 and"
-                                + " n3.");
+                        "The network is split (n1 | n2, n3), so writes with W=2 succeed only"
+                                + " through n2 and n3.");
         assertThat(headline(cut(snapshot(UP, UP, DOWN), "n1-n2")))
                 .startsWith("The network is split (n1 | n2) and n3 is down, so ");
     }
@@ -75,7 +76,8 @@ class ClusterHeadlineTest {
     void theBriefFormLeavesOutWhatTheBigScreenDraws() {
         assertThat(new ClusterHeadline(hinted(4, UP, DOWN, UP)).brief()).isEqualTo("n2 is down.");
         assertThat(new ClusterHeadline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3")).brief())
-                .isEqualTo("The network is split, so writes succeed only through n2 and n3.");
+                .isEqualTo(
+                        "The network is split, so writes with W=2 succeed only through n2 and n3.");
     }
 
     @Test

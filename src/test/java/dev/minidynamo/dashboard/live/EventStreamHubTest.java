@@ -43,8 +43,7 @@ class EventStreamHubTest {
     private final NodeClient http = new NodeClient(null, null, null);
     private final ClusterPoller poller = new ClusterPoller(config, supervisor, http);
     private final EventStreamHub hub =
-            new EventStreamHub(
-                    poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
+            new EventStreamHub(poller, timeline, new TrafficGenerator(poller, http, supervisor));
 
     /** Holds what the stream's own thread writes back until the page reads. */
     private final class Held extends ServletOutputStream {

@@ -74,7 +74,7 @@ class LivePageTextsTest {
     @Test
     void theDivergenceIsUnknownWhileANodeIsDown() {
         assertThat(values(snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP)))
-                .containsEntry("n1.divergence", "unknown");
+                .containsEntry("n2.divergence", "unknown");
     }
 
     @Test
@@ -117,7 +117,7 @@ class LivePageTextsTest {
         SampleCopies copies = new SampleCopies();
         copies.copy("tea", "black", 60_000, "n3").copy("tea", "mint", 30_000, "n1");
         assertThat(values(copies.in(with(healthy(3), silent))))
-                .containsEntry("n1.divergence", "at least 1")
+                .containsEntry("n3.divergence", "at least 1")
                 .containsEntry("n2.divergence", "–");
     }
 

@@ -8,7 +8,6 @@ import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -75,23 +74,22 @@ class RatesTest {
     }
 
     @Test
-    void everyEndAndReturnOfAProcessIsMarkedHoweverShort() {
-        for (ProcessState state :
-                List.of(
-                        ProcessState.STARTING,
-                        ProcessState.UP,
-                        ProcessState.KILLED,
-                        ProcessState.STARTING,
-                        ProcessState.UP,
-                        ProcessState.UNKNOWN,
-                        ProcessState.UP,
-                        ProcessState.PAUSED,
-                        ProcessState.KILLED,
-                        ProcessState.UP)) {
-            samples.add(new NodeProcessEvent(1, new NodeId("n1"), state, ""));
+    void everyAbsenceIsMarkedExceptTheFirstStart() {
+        for (String condition : "DOWN STARTING UP STARTING UP PAUSED DOWN STARTING UP".split(" ")) {
+            sample(NodeCondition.valueOf(condition), 1, 0);
         }
         assertThat(samples.marks())
                 .extracting(ChartSeries.Mark::what)
                 .containsExactly("down", "up", "paused", "down", "up");
+    }
+
+    @Test
+    void aMarkStaysWhileItsBandIsOnTheChart() {
+        sample(NodeCondition.UP, 0, 0);
+        sample(NodeCondition.DOWN, 1_000, 0);
+        sample(NodeCondition.UP, 900_000, 0);
+        assertThat(samples.marks()).hasSize(2);
+        sample(NodeCondition.UP, 1_300_000, 0);
+        assertThat(samples.marks()).isEmpty();
     }
 }

@@ -95,10 +95,7 @@ class RemoteControlTest {
         EventTimeline timeline = new EventTimeline(supervisor);
         EventStreamHub hub =
                 new EventStreamHub(
-                        poller,
-                        timeline,
-                        supervisor,
-                        new TrafficGenerator(poller, HTTP, supervisor));
+                        poller, timeline, new TrafficGenerator(poller, HTTP, supervisor));
         return new ControlService(supervisor, HTTP, hub, poller, timeline);
     }
 

@@ -59,8 +59,8 @@ abstract class DashboardFirstSteps {
               const { tell } = await import('/js/bus.js');
               const t = Date.now();
               const samples = [t - 299000, t].map(t => ({ t, ops: 9, errors: 0, hints: {} }));
-              const marks = [['n2', 'down'], ['n2', 'up'], ['', 'split'], ['', 'up']]
-                .map(([node, what], i) => ({ t: t - 10000 + 3000 * i, node, what }));
+              const marks = [['n2', 'down'], ['n2', 'catching up'], ['n2', 'up'], ['', 'split'], ['', 'up']]
+                .map(([node, what], i) => ({ t: t - 13000 + 3000 * i, node, what }));
               const canvas = document.querySelector('.chart canvas');
               const ctx = canvas.getContext('2d');
               let texts = [];
@@ -97,9 +97,9 @@ abstract class DashboardFirstSteps {
 
         page.locator("#traffic").click();
         seen(page.locator("[data-step=traffic][data-done]")).isVisible();
-        page.getByLabel("Kill n2").click();
-        seen(page.locator("[data-step=kill][data-done]")).isVisible();
-        page.getByLabel("Restart n2").click();
+        page.getByLabel("Kill n3").click();
+        seen(page.locator("[data-step=kill][data-done]")).hasText("Kill n3");
+        page.getByLabel("Restart n3").click();
         seen(page.locator("#step-import")).isVisible();
         seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
         page.locator("#traffic").click();
@@ -162,7 +162,7 @@ abstract class DashboardFirstSteps {
         Page page = newcomer(1200, 900);
         DashboardPage.hide(page, true); // ends the stream, which would bring the real marks
         assertThat(page.evaluate(LEGIBLE_MARKS))
-                .isEqualTo(List.of("n2 down", "n2 up", "split", "healed"));
+                .isEqualTo(List.of("n2 down", "n2 catching up", "split"));
         double millis = ((Number) page.evaluate(MANY_EVENTS)).doubleValue();
         assertThat(millis).isLessThan(30_000);
     }

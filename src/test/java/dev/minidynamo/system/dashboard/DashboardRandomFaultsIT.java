@@ -53,7 +53,8 @@ class DashboardRandomFaultsIT {
                   .map(row => [row.dataset.key, byNode(row, copies)])),
                 hints: byNode(document.querySelector('tr.hints'), text),
                 disks: byNode(document.querySelector('tr.disks'), text),
-                divergence: all(document, '[data-figure$=divergence]').map(text) });
+                complete: all(document, '[data-figure$=divergence]').filter(cell => text(cell) === '0')
+                  .map(cell => cell.dataset.figure) });
             }\
             """;
 
@@ -240,7 +241,11 @@ class DashboardRandomFaultsIT {
             boolean behind = entry.has("version") && version(entry).compareTo(newest) < 0;
             if (behind) {
                 assertThat(cell.path("state").asString()).as(what).isIn("old", "concurrent");
-                assertThat(texts(shown.get("divergence"))).as(what).doesNotContain("0");
+                if (cell.path("place").asInt() > 0) {
+                    assertThat(texts(shown.get("complete")))
+                            .as(what)
+                            .doesNotContain(node + ".divergence");
+                }
             } else if (entry.has("version") && away.isEmpty() && !split) {
                 assertThat(cell.path("state").asString()).as(what).isEqualTo("current");
             }

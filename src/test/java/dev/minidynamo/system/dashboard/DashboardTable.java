@@ -84,7 +84,7 @@ abstract class DashboardTable {
         onFirstScreen(page.find(".held[data-node=n1] .tag"), "for n2: fish");
         seen(page.find("#headline"))
                 .hasText("n2 is down, but writes go on; n1 keeps 1 hint for n2.");
-        seen(page.find("[data-figure='n1.divergence']")).hasText("at least 1");
+        seen(page.find("[data-figure='n2.divergence']")).hasText("at least 1");
         seen(open("lunch", false).cell("lunch", "n2")).hasText("soup old");
         page.find(".hints [data-node=n1] button").click();
         seen(page.find("#hint-list tbody tr")).containsText("lunch fish");
@@ -280,7 +280,11 @@ abstract class DashboardTable {
     void watchingRepairsNothing() {
         // A node that has just restarted compares its copies, even without anti-entropy.
         cluster.await(
-                "all nodes have caught up", () -> state().contains("\"n1.divergence\":\"0\""));
+                "all nodes have caught up",
+                () ->
+                        cluster.ids().stream()
+                                .map(id -> id + ".divergence\":\"0\"")
+                                .allMatch(state()::contains));
         for (String node : cluster.ids()) {
             order(node, "anti-entropy", "{\"enabled\":false,\"seconds\":120}");
         }

@@ -279,7 +279,7 @@ abstract class DashboardUse {
         cluster.processOf("n3").orElseThrow().destroyForcibly();
 
         seen(page.find("#events").getByText("ended by itself, exit status 137")).isVisible();
-        seen(page.find("#events").getByText("is up after").first()).isVisible();
+        seen(page.find("#events").getByText("is back after").first()).isVisible();
         page.isIn("n3", "up");
     }
 
@@ -310,8 +310,8 @@ abstract class DashboardUse {
         Locator storage = page.visible("#events li[data-category=storage]");
         cluster.send("POST", cluster.url("n1") + "/admin/snapshot", "");
         cluster.send("POST", cluster.url("n1") + "/admin/compact", "");
-        seen(storage.getByText("The index is on disk").first()).isVisible();
-        seen(storage.getByText("of the log compacted").first()).isVisible();
+        seen(storage.getByText("wrote a snapshot").first()).isVisible();
+        seen(storage.getByText("of its log").first()).isVisible();
         page.find("#timeline-tools input[value=storage]").uncheck();
         seen(storage).hasCount(0);
 

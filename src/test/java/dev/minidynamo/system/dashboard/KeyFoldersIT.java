@@ -104,7 +104,7 @@ class KeyFoldersIT {
         page.getByText("All keys").click();
         String bytes =
                 DisplayFormat.bytes(stored.stream().mapToLong(KeyPage.Entry::valueBytes).sum());
-        countUntil("towns/ 3,000 " + bytes + " .* 3,000 –\\s*not known 3,000");
+        countUntil("towns/ 3,000 " + bytes + " .* 3,000 –\\s*3,000 missed 3,000");
         assertThat(violations(page)).isEmpty();
         seen(page.locator("#memory [data-node=n1]"))
                 .hasText(Pattern.compile("[\\d.]+.KiB of.[\\d.]+.[MG]iB"));

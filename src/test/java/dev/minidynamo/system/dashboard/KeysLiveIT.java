@@ -17,9 +17,12 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.springframework.util.FileSystemUtils;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -92,7 +95,7 @@ class KeysLiveIT extends DashboardFixture {
         cluster.put("n1", "live/k15", "changed");
         seen(row("live/k15")).containsText("changed");
         seen(share("live/a/", "n3")).hasText("2");
-        seen(share("live/a/", "n2")).containsText("not known");
+        seen(share("live/a/", "n2")).containsText("2 missed");
         seen(link).isFocused();
         assertThat(link.boundingBox().y).isCloseTo(top, within(1.0));
 
@@ -108,6 +111,15 @@ class KeysLiveIT extends DashboardFixture {
         cluster.put("n1", "live/brief?ttl=8", "x");
         seen(row("live/brief")).containsText("expires in");
         seen(row("live/brief")).hasCount(0);
+    }
+
+    @Test
+    void theGuideNamesTheKilledNodeAndHealAllRestartsIt() {
+        open("#guide");
+        press("Kill", "n3", "down");
+        seen(page.locator("#guide [data-done]")).hasText("Kill n3");
+        page.locator("#heal").click();
+        seen(page.locator("#guide [data-step=kill]:not([data-done])")).hasText("Kill n2");
     }
 
     @Test
@@ -211,8 +223,43 @@ class KeysLiveIT extends DashboardFixture {
 
     @Test
     @Order(Order.DEFAULT + 3)
-    void theGuideIsFollowedTwiceAndAsksBeforeItReplacesKeys() {
+    void noFrameContradictsItselfThroughTheGuideAnEmptyDiskAndAJoin() throws IOException {
+        Page live = live().page();
         open("");
+        List<PageRecorder> recorders = List.of(new PageRecorder(live), new PageRecorder(page));
+
+        followTheGuideTwice();
+        awaitEvent(live, "n2 missed writes: .* kept 1\\d\\d,\\d+ hints for it");
+
+        press("Kill", "n2", "down");
+        assertThat(FileSystemUtils.deleteRecursively(cluster.folder().resolve("data/n2"))).isTrue();
+        page.locator("#heal").click();
+        awaitEvent(live, "n2 started with an empty disk");
+        long keys = cluster.json("n1", "/debug/status").at("/store/liveKeys").asLong();
+        awaitEvent(live, "n2 has caught up in .*: it got " + DisplayFormat.count(keys, "key"));
+
+        live.locator("#add-node").click();
+        live.locator("#plan").getByText("Add n4").click();
+        awaitEvent(live, "n4 joined the ring");
+        awaitEvent(live, "n4 has caught up in .*: it got");
+
+        for (PageRecorder recorder : recorders) {
+            recorder.frames().forEach(frame -> frame.check(Set.of("n1", "n3")));
+            assertThat(recorder.frames())
+                    .map(frame -> frame.column("n2").orElseThrow().word())
+                    .containsSubsequence("down", "catching up", "up");
+        }
+    }
+
+    private static void awaitEvent(Page live, String pattern) {
+        seen(live.locator("#events li")
+                        .filter(new Locator.FilterOptions().setHasText(Pattern.compile(pattern)))
+                        .first())
+                .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(LONG_MILLIS));
+    }
+
+    /** The second time, the guide asks before it replaces the keys. */
+    private void followTheGuideTwice() {
         page.locator("#open-guide").click();
         killAndWrite();
         restartAndWatch("missing");
@@ -235,16 +282,12 @@ class KeysLiveIT extends DashboardFixture {
     private void restartAndWatch(String lack) {
         LocatorAssertions.HasAttributeOptions inTheEnd =
                 new LocatorAssertions.HasAttributeOptions().setTimeout(LONG_MILLIS);
-        page.waitForFunction(
-                "id => document.getElementById(id)?.querySelector('[data-node=n1]"
-                        + " progress')?.position < 0.9",
-                "row-customer%2F",
-                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS).setPollingInterval(100));
         seen(page.locator("#guide")).hasAttribute("data-next", "restart", inTheEnd);
         page.evaluate("window.neverReloaded = true");
         LocatorAssertions.ContainsTextOptions patiently =
                 new LocatorAssertions.ContainsTextOptions().setTimeout(LONG_MILLIS);
         seen(page.locator("#jobs")).containsText("Stored 100,000 keys.");
+        seen(share("customer/", "n2")).containsText("100,000 missed");
 
         page.getByLabel("Restart n2").click();
         seen(share("customer/", "n2")).containsText(lack, patiently);

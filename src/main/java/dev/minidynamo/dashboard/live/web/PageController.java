@@ -97,12 +97,9 @@ class PageController {
             ConsoleFields fields,
             @RequestParam(required = false) @Nullable String scenario,
             Model model) {
-        ClusterSnapshot snapshot = poller.snapshot();
-        model.addAllAttributes(hub.state())
-                .addAttribute("words", new DisplayFormat())
+        ClusterSnapshot snapshot = addMoment(model);
+        model.addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
-                .addAttribute("config", snapshot.config())
-                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
                 .addAttribute("addresses", console)
                 .addAttribute("form", fields.keyAndValue().request(snapshot))
                 .addAttribute("categories", EventTimeline.CATEGORIES)
@@ -110,6 +107,17 @@ class PageController {
                 .addAttribute("shown", scenarios.shown(scenario))
                 .addAttribute("view", scenario == null ? "live" : "scenarios")
                 .addAttribute("readOnly", settings.readOnly());
+    }
+
+    /** Replaces all that the model says about the cluster by the newest moment. */
+    private ClusterSnapshot addMoment(Model model) {
+        EventStreamHub.Moment moment = hub.moment();
+        ClusterSnapshot snapshot = moment.snapshot();
+        model.addAllAttributes(moment.state())
+                .addAttribute("sampledAt", snapshot.atMillis())
+                .addAttribute("config", snapshot.config())
+                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()));
+        return snapshot;
     }
 
     @GetMapping("/")
@@ -130,10 +138,9 @@ class PageController {
     @GetMapping("/parts/live")
     String table(ConsoleFields fields, Model model) {
         Key chosen = choose(fields);
-        ClusterSnapshot snapshot = poller.snapshot();
+        ClusterSnapshot snapshot = addMoment(model);
         model.addAttribute("table", KeyCopiesTable.of(snapshot, chosen))
-                .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
-                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()));
+                .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen));
         return "parts/live";
     }
 

@@ -1,0 +1,119 @@
+package dev.minidynamo.dashboard.cluster;
+
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeReport;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The figures of one outage or join of a node, from its first snapshot until it has caught up. */
+final class NodeOutage {
+
+    private final long beganMillis;
+    private final long processMillis;
+    private final long hintsBefore;
+    private final long pulledBefore;
+    private final Set<String> keepers = new HashSet<>();
+    private long mostHints;
+    private long backMillis;
+    private boolean empty;
+
+    /** {@code before} is the last snapshot before the outage. */
+    NodeOutage(ClusterSnapshot before, NodeSnapshot node, long nowMillis) {
+        NodeReport report = before.node(node.id()).orElse(node).report();
+        this.beganMillis = nowMillis;
+        this.backMillis = nowMillis;
+        this.processMillis = report.startedMillis();
+        this.hintsBefore = hintsReceived(before, node);
+        this.pulledBefore = report.antiEntropy().totalPulled();
+    }
+
+    private static long hintsReceived(ClusterSnapshot cluster, NodeSnapshot node) {
+        LocalCopiesReport copies = cluster.copies().of(node.view().id()).report();
+        return copies == null || copies.startedMillis() != node.report().startedMillis()
+                ? 0
+                : copies.hintsReceived();
+    }
+
+    /** Takes the figures of the next snapshot. */
+    void observe(ClusterSnapshot cluster, NodeSnapshot node) {
+        countHints(cluster, node);
+        boolean receives =
+                node.healthy()
+                        ? cluster.catchUpOf(node).isPresent() || !cluster.lagOf(node).behind()
+                        : node.condition() == NodeCondition.STARTING && node.answering();
+        if (!receives) {
+            backMillis = cluster.atMillis();
+        }
+    }
+
+    /** Also counts the hints that came and went between two snapshots. */
+    void countHints(ClusterSnapshot cluster, NodeSnapshot node) {
+        keepers.addAll(cluster.keepersFor(node.id()));
+        mostHints =
+                Math.max(mostHints, Math.max(cluster.hintsFor(node.id()), hintsGot(cluster, node)));
+    }
+
+    private long hintsGot(ClusterSnapshot cluster, NodeSnapshot node) {
+        return hintsReceived(cluster, node) - (isSameProcess(node) ? hintsBefore : 0);
+    }
+
+    private boolean isSameProcess(NodeSnapshot node) {
+        return node.report().startedMillis() == processMillis;
+    }
+
+    void markEmpty() {
+        empty = true;
+    }
+
+    boolean hasHints() {
+        return !keepers.isEmpty();
+    }
+
+    boolean hasLackedData() {
+        return empty || hasHints();
+    }
+
+    String describeHints() {
+        return "missed writes: %s kept %s for it"
+                .formatted(
+                        DisplayFormat.list(keepers.stream().sorted().toList()),
+                        DisplayFormat.count(mostHints, "hint"));
+    }
+
+    String describeReturn(long nowMillis) {
+        return "is back after " + duration(nowMillis - beganMillis);
+    }
+
+    /**
+     * Says what the node has got. Anti-entropy has no figure, because its counter leaves out the
+     * keys that peers send, and has those twice that come from two peers.
+     */
+    String describeCatchUp(ClusterSnapshot cluster, NodeSnapshot node, long endMillis) {
+        String took = "has caught up in " + duration(endMillis - backMillis);
+        String keys = DisplayFormat.count(node.report().store().liveKeys(), "key");
+        if (empty) {
+            return took + ": it got " + keys;
+        }
+        long hints = hintsGot(cluster, node);
+        List<String> got = new ArrayList<>();
+        if (hints > 0) {
+            got.add(DisplayFormat.count(hints, "hint"));
+        }
+        if (node.report().antiEntropy().totalPulled() > (isSameProcess(node) ? pulledBefore : 0)) {
+            got.add("repairs by anti-entropy");
+        }
+        return took
+                + (got.isEmpty() ? "" : ": it got " + DisplayFormat.list(got))
+                + ", and has "
+                + keys;
+    }
+
+    /** Snapshots are a second apart, so nothing is known to be quicker. */
+    private static String duration(long millis) {
+        long seconds = Math.max(1, Math.round(millis / 1000.0));
+        return seconds < 300 ? seconds + " s" : DisplayFormat.duration(millis);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.minidynamo.dashboard.cluster;
+
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.dashboard.copies.CopyPoller;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Makes a snapshot from each round of answers, and decides the condition of each node. */
+public final class SnapshotAssembler {
+
+    /**
+     * The time for which the last report of a running process counts as its answer. On a busy
+     * machine, a node can miss a round although it serves its peers.
+     */
+    static final long MAX_LATE_MILLIS = 5_000;
+
+    /** The time that a new process gets to answer, and to be noticed by its peers. */
+    static final long MAX_START_MILLIS = 15_000;
+
+    /** The same for a process that continues after a pause. */
+    private static final long MAX_RESUME_MILLIS = 3_000;
+
+    /**
+     * The states of a process that has probably not been restarted since its last report. If such a
+     * process does not answer, its links are assumed to have the faults of this report.
+     */
+    private static final Set<ProcessState> SAME_PROCESS =
+            Set.of(ProcessState.UP, ProcessState.PAUSED, ProcessState.UNKNOWN);
+
+    private final CopyPoller copyPoller;
+    private final Map<NodeId, LastReport> lastReports = new HashMap<>();
+
+    /** The last time at which each node had no running process, or was no member. */
+    private final Map<NodeId, Long> awayMillis = new HashMap<>();
+
+    private final Map<NodeId, NodeSnapshot> previous = new HashMap<>();
+    private long linkFaultMillis;
+
+    public SnapshotAssembler(CopyPoller copyPoller) {
+        this.copyPoller = copyPoller;
+    }
+
+    /** Returns the next snapshot. {@code reports} has the nodes that answered in this round. */
+    public ClusterSnapshot next(
+            long now, Ring ring, List<NodeProcessView> views, Map<NodeId, NodeReport> reports) {
+        List<NodeId> ids = views.stream().map(NodeProcessView::id).toList();
+        Stream.of(lastReports, awayMillis, previous).forEach(map -> map.keySet().retainAll(ids));
+        views.forEach(view -> remember(view, reports.get(view.id()), now));
+        List<Link> links = links(views, now);
+        linkFaultMillis = links.isEmpty() ? linkFaultMillis : now;
+        List<NodeSnapshot> nodes = new ArrayList<>();
+        for (NodeProcessView view : views) {
+            NodeCondition condition = absence(view, ring);
+            if (condition == null) {
+                condition = conditionOfRunning(view.id(), ring, links, now);
+            } else {
+                awayMillis.put(view.id(), now);
+            }
+            NodeSnapshot old = previous.get(view.id());
+            long since = old != null && old.condition() == condition ? old.sinceMillis() : now;
+            nodes.add(new NodeSnapshot(view, condition, since, lastReport(view.id())));
+            previous.put(view.id(), nodes.getLast());
+        }
+        Ring ringCopy = new Ring(ring);
+        ClusterCopies copies =
+                copyPoller.assemble(ids, id -> lastReport(id).answering(), ringCopy, now);
+        return new ClusterSnapshot(now, ringCopy, nodes, links, copies, linkFaultMillis);
+    }
+
+    private void remember(NodeProcessView view, @Nullable NodeReport report, long now) {
+        LastReport last = lastReport(view.id());
+        if (report != null) {
+            lastReports.put(view.id(), new LastReport(report, now, true));
+        } else if (view.state() != ProcessState.UP || now - last.atMillis() >= MAX_LATE_MILLIS) {
+            lastReports.put(view.id(), new LastReport(last.report(), last.atMillis(), false));
+        }
+    }
+
+    private LastReport lastReport(NodeId node) {
+        return lastReports.getOrDefault(node, LastReport.NOTHING);
+    }
+
+    /**
+     * Returns the link faults that the nodes report. A fault that both ends of a link report is
+     * listed once.
+     */
+    private List<Link> links(List<NodeProcessView> views, long now) {
+        List<Link> links = new ArrayList<>();
+        for (NodeProcessView view : views) {
+            String id = view.id().value();
+            LastReport known = lastReport(view.id());
+            boolean sameProcess = known.answering() || SAME_PROCESS.contains(view.state());
+            known.report()
+                    .links()
+                    .forEach((peer, fault) -> {
+                        long until = known.atMillis() + fault.leftMillis();
+                        boolean listed = links.stream().anyMatch(link -> link.joins(id, peer));
+                        if (sameProcess && until > now && !listed) {
+                            links.add(new Link(id, peer, fault, until));
+                        }
+                    });
+        }
+        return links;
+    }
+
+    /** Returns why a node cannot serve; null for a member whose process runs. */
+    private @Nullable NodeCondition absence(NodeProcessView view, Ring ring) {
+        if (!ring.members().contains(view.id()) && view.state().running()) {
+            return NodeCondition.STARTING;
+        }
+        return switch (view.state()) {
+            case STARTING -> NodeCondition.STARTING;
+            case PAUSED -> NodeCondition.PAUSED;
+            case KILLED, CRASHED, STOPPED -> NodeCondition.DOWN;
+            case UNKNOWN -> lastReport(view.id()).answering() ? null : NodeCondition.UNKNOWN;
+            case UP -> null;
+        };
+    }
+
+    private NodeCondition conditionOfRunning(NodeId node, Ring ring, List<Link> links, long now) {
+        LastReport own = lastReport(node);
+        if (!own.answering()) {
+            return whileReturning(node, now).orElse(NodeCondition.SUSPECT);
+        }
+        String id = node.value();
+        List<NodeId> peers = ring.nodes().stream().filter(peer -> !peer.equals(node)).toList();
+        List<NodeId> linked =
+                peers.stream()
+                        .filter(peer ->
+                                links.stream().noneMatch(link -> link.cuts(id, peer.value())))
+                        .toList();
+        if (!peers.isEmpty() && linked.isEmpty()) {
+            return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
+        }
+        NodeCondition condition = NodeCondition.of(id, own.report(), reportsOf(peers));
+        boolean noticed = reportsOf(linked).stream().noneMatch(peer -> peer.suspects(id));
+        return noticed ? condition : whileReturning(node, now).orElse(condition);
+    }
+
+    private List<NodeReport> reportsOf(List<NodeId> nodes) {
+        return nodes.stream()
+                .map(this::lastReport)
+                .filter(LastReport::answering)
+                .map(LastReport::report)
+                .toList();
+    }
+
+    /** Returns the condition that a node keeps if its process has only just begun to run. */
+    private Optional<NodeCondition> whileReturning(NodeId node, long now) {
+        NodeSnapshot old = previous.get(node);
+        if (old == null || !old.condition().stopped()) {
+            return Optional.empty();
+        }
+        long millis = now - awayMillis.getOrDefault(node, 0L);
+        if (old.condition() == NodeCondition.UNKNOWN) { // the process may have run all along
+            NodeReport report = lastReport(node).report();
+            millis = report.clock().wallMillis() - report.startedMillis();
+        }
+        if (old.condition() == NodeCondition.PAUSED) {
+            return millis < MAX_RESUME_MILLIS
+                    ? Optional.of(NodeCondition.PAUSED)
+                    : Optional.empty();
+        }
+        return millis < MAX_START_MILLIS ? Optional.of(NodeCondition.STARTING) : Optional.empty();
+    }
+}

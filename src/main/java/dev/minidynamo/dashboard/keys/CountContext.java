@@ -1,0 +1,106 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.store.storage.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.StoreStatus;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a snapshot says about the nodes that count their keys. They count at slightly different
+ * moments, so the counts alone cannot tell a fault from a write that is under way.
+ *
+ * @param behind the running nodes that have missed writes
+ * @param absent the nodes that do not run, and have missed exactly the {@link Tally#recent} writes
+ * @param settledMillis the time after which a write may still be on its way to a healthy node
+ */
+record CountContext(Set<String> behind, Set<String> absent, long settledMillis) {
+
+    /** Exceeds the usual timeout of a write, after which it becomes a hint. */
+    private static final long WRITE_MILLIS = 4_000;
+
+    /** A node reads its clock twice for a report: for its time, and for the age of its hints. */
+    private static final long REPORT_MILLIS = 20;
+
+    /** {@code afterwards} has the reports that nodes have sent after their counts. */
+    static CountContext of(ClusterSnapshot snapshot, Map<String, NodeReport> afterwards) {
+        long sinceMillis = sinceMillis(snapshot);
+        long nowMillis =
+                snapshot.running()
+                        .mapToLong(node -> node.report().clock().wallMillis())
+                        .max()
+                        .orElse(0);
+        boolean anyRowMayDiffer =
+                snapshot.running()
+                        .anyMatch(node ->
+                                hasRemovedOrMoved(
+                                        snapshot,
+                                        node,
+                                        afterwards.getOrDefault(node.id(), node.report())));
+        return new CountContext(
+                ids(snapshot.running().filter(node -> snapshot.lagOf(node).behind())),
+                ids(
+                        snapshot.nodes().stream()
+                                .filter(node -> isAbsentSince(snapshot, node, sinceMillis))),
+                anyRowMayDiffer ? Long.MIN_VALUE : nowMillis - WRITE_MILLIS);
+    }
+
+    /** Deletes, expiries and changes of the ring leave no time of a write in a count. */
+    private static boolean hasRemovedOrMoved(
+            ClusterSnapshot snapshot, NodeSnapshot node, NodeReport after) {
+        StoreStatus before = node.report().store();
+        return after.store().keys() - after.store().liveKeys() != before.keys() - before.liveKeys()
+                || after.ringEpoch() != node.report().ringEpoch()
+                || after.ringEpoch() != snapshot.ring().members().changes();
+    }
+
+    /** A node that ended while it was catching up has an unknown part of the recent writes. */
+    private static boolean isAbsentSince(
+            ClusterSnapshot snapshot, NodeSnapshot node, long sinceMillis) {
+        long oldest = oldestHintMillis(snapshot, node);
+        return node.condition().stopped()
+                && oldest != Long.MAX_VALUE
+                && oldest - sinceMillis < WRITE_MILLIS
+                && (node.answering() || node.report().clock().wallMillis() - oldest < WRITE_MILLIS);
+    }
+
+    /** Returns the time from which a write counts as recent: that of the oldest hint. */
+    static long sinceMillis(ClusterSnapshot snapshot) {
+        return snapshot.nodes().stream()
+                .mapToLong(node -> oldestHintMillis(snapshot, node))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static long oldestHintMillis(ClusterSnapshot snapshot, NodeSnapshot target) {
+        return snapshot.running()
+                .map(NodeSnapshot::report)
+                .flatMapToLong(keeper ->
+                        keeper.hints().targets().stream()
+                                .filter(hints ->
+                                        hints.count() > 0
+                                                && hints.target().equals(target.view().id()))
+                                .mapToLong(hints ->
+                                        keeper.clock().wallMillis()
+                                                - hints.oldestAgeMillis()
+                                                - REPORT_MILLIS))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static Set<String> ids(Stream<NodeSnapshot> nodes) {
+        return nodes.map(NodeSnapshot::id).collect(Collectors.toSet());
+    }
+
+    /** Returns a node's share of keys, as pending if their last write explains a difference. */
+    KeyCount.Share allowingForWrites(String node, KeyCount.Share share, long writtenMillis) {
+        return share.differs() && !behind.contains(node) && writtenMillis > settledMillis
+                ? share.asPending()
+                : share;
+    }
+}

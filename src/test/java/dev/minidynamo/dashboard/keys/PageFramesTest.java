@@ -1,0 +1,184 @@
+package dev.minidynamo.dashboard.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.dashboard.PageFrame;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Films the pages of simulated nodes through faults, and checks each frame against itself. */
+@Tag("slow")
+class PageFramesTest {
+
+    private static final int KEYS = 1_200;
+    private static final int MAX_FRAMES = 400;
+
+    private final List<PageFrame> frames = new ArrayList<>();
+    private SimScript script;
+    private SimDashboard dashboard;
+    private Set<String> healthy;
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void noFrameContradictsItselfAndEachOutageIsAFewLines(int members) {
+        script = SimScript.withSpare(members, PageFramesTest::withSlowHints);
+        dashboard = new SimDashboard(script);
+        healthy =
+                IntStream.rangeClosed(1, members)
+                        .filter(i -> i != 2)
+                        .mapToObj(i -> "n" + i)
+                        .collect(Collectors.toSet());
+        film("all", "nodes are up");
+
+        missWrites();
+        loseDisk();
+        join(members);
+        deleteKeys();
+    }
+
+    /** Builds a node that keeps all hints, and delivers them slowly enough to be filmed. */
+    private static NodeAssembly withSlowHints(NodeOptions given, NodeEnvironment environment) {
+        Transport slow =
+                (to, request, priority, timeout, onReply) -> {
+                    boolean hint =
+                            request instanceof Request.Write write
+                                    && write.cause() == Request.Cause.HINT;
+                    Consumer<Reply> later =
+                            reply ->
+                                    environment.scheduler().after(300, () -> onReply.accept(reply));
+                    environment
+                            .remote()
+                            .send(to, request, priority, timeout, hint ? later : onReply);
+                };
+        return new SimNodeFactory.Production(
+                new NodeOptions(
+                        given.self(),
+                        given.cluster(),
+                        given.store(),
+                        HintOptions.of(true, SyncMode.ALWAYS),
+                        given.antiEntropy(),
+                        given.coordinator()),
+                environment.withRemote(slow));
+    }
+
+    private void missWrites() {
+        script.node(1).endFor(SimNode.End.KILL, 12_000);
+        forEachKey(i -> script.beginPut(0, key(i), 2, QuorumMode.SLOPPY, new byte[20]));
+        String story = film("n2", "has caught up");
+
+        assertThat(story)
+                .matches(
+                        "is down; missed writes: .* kept %1$s hints for it; (is starting; )?is back after 1\\d s, and is catching up; has caught up in \\d+ s: it got %1$s hints.*, and has %1$s keys"
+                                .formatted(DisplayFormat.number(keysOn(1))));
+        assertThat(cellsOf("n2")).contains(keysOn(1) + " missed");
+        assertThat(cellsOf("n1")).contains("under way");
+    }
+
+    private void loseDisk() {
+        String keys = DisplayFormat.number(keysOn(1));
+        script.node(1).endFor(SimNode.End.KILL, 3_000);
+        script.node(1).disk().lose();
+
+        assertThat(film("n2", "has caught up"))
+                .matches(
+                        "is down; (is starting; )?started with an empty disk; is back after [^;]*;"
+                                + " has caught up in \\d+ s: it got "
+                                + keys
+                                + " keys");
+    }
+
+    private void join(int index) {
+        script.cluster.operator.setDesiredMembers((2L << index) - 1);
+
+        assertThat(film("n" + (index + 1), "has caught up"))
+                .matches(
+                        "(is starting; )?joined the ring, and is catching up; has caught up in \\d+"
+                                + " s: it got "
+                                + DisplayFormat.number(keysOn(index))
+                                + " keys");
+    }
+
+    private void deleteKeys() {
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+        forEachKey(
+                i -> script.call(0, coordinator -> coordinator.delete(key(i), options, _ -> {})));
+        frames.clear();
+        IntStream.range(0, 10).forEach(_ -> takeFrame());
+
+        assertThat(cellsOf("n1")).contains("under way");
+    }
+
+    private void forEachKey(IntConsumer request) {
+        IntStream.range(0, KEYS)
+                .forEach(i -> script.cluster.after(1_000 + 2L * i, () -> request.accept(i)));
+    }
+
+    private static Key key(int number) {
+        return Key.utf8("customer/" + number);
+    }
+
+    private long keysOn(int index) {
+        return script.node(index).node().store().status().liveKeys();
+    }
+
+    private Stream<String> cellsOf(String node) {
+        return frames.stream().flatMap(frame -> frame.column(node).orElseThrow().cells().stream());
+    }
+
+    private void takeFrame() {
+        PageFrame frame = dashboard.nextFrame();
+        frames.add(frame);
+        frame.check(healthy);
+        assertThat(frame.columns())
+                .map(PageFrame.Column::word)
+                .as("%s", frame)
+                .doesNotContain("suspect", "cut off");
+    }
+
+    /**
+     * Films until a little after a node has a new event with these words; returns its new events.
+     */
+    private String film(String node, String words) {
+        int known = frames.isEmpty() ? 0 : eventsOf(node).toList().size();
+        frames.clear();
+        do {
+            takeFrame();
+            assertThat(frames.size()).as("%s", frames.getLast()).isLessThan(MAX_FRAMES);
+        } while (eventsOf(node).skip(known).noneMatch(event -> event.contains(words)));
+        IntStream.range(0, 5).forEach(_ -> takeFrame());
+        return eventsOf(node).skip(known).collect(Collectors.joining("; "));
+    }
+
+    private Stream<String> eventsOf(String node) {
+        return frames.getLast().events().reversed().stream()
+                .filter(event ->
+                        event.startsWith(node + " ") && !event.matches(".*(snapshot|compacted).*"))
+                .map(event -> event.substring(node.length() + 1));
+    }
+}

@@ -1,0 +1,173 @@
+package dev.minidynamo.dashboard.keys;
+
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.PageFrame;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.cluster.SnapshotAssembler;
+import dev.minidynamo.dashboard.copies.CopyPoller;
+import dev.minidynamo.dashboard.copies.SampleCopies;
+import dev.minidynamo.dashboard.live.ChartSeries;
+import dev.minidynamo.dashboard.live.HintsAndDiskColumn;
+import dev.minidynamo.dashboard.live.KeyCopiesTable;
+import dev.minidynamo.dashboard.live.LivePageTexts;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.copies.SimCopiesRoute;
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.KeyFolderPage;
+import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.KeyFolderScan;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The pages Live and Keys of a simulated cluster. It asks the nodes one after the other, while they
+ * work.
+ */
+final class SimDashboard {
+
+    private static final long BETWEEN_NODES_MILLIS = 30;
+    private static final KeyFolderQuery ALL_KEYS = new KeyFolderQuery("", "", "", 26);
+
+    private final SimScript script;
+    private final Map<Node, SimCopiesRoute> routes = new HashMap<>();
+    private final CopyPoller copies = new CopyPoller(null);
+    private final SnapshotAssembler assembler = new SnapshotAssembler(copies);
+    private final ChartSeries charts = new ChartSeries();
+    private final EventTimeline timeline =
+            new EventTimeline(
+                    ProcessSupervisor.ofAgents(
+                            SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
+
+    SimDashboard(SimScript script) {
+        this.script = script;
+    }
+
+    /** Lets time pass. Like a real node, each new process records its changes from the start. */
+    private void run(long millis) {
+        for (long i = 0; i < millis; i++) {
+            script.run(1);
+            running().forEach(node -> routes.computeIfAbsent(node.node(), SimCopiesRoute::new));
+        }
+    }
+
+    private List<SimNode> running() {
+        return script.cluster.nodes.stream().filter(node -> node.node() != null).toList();
+    }
+
+    private long now() {
+        return script.node(0).clock.wallMillis();
+    }
+
+    private <T> T ask(SimNode node, Consumer<Consumer<T>> request) {
+        List<T> answers = new ArrayList<>();
+        script.call(node.index, _ -> request.accept(answers::add));
+        while (answers.isEmpty()) {
+            run(1);
+        }
+        return answers.getFirst();
+    }
+
+    PageFrame nextFrame() {
+        ClusterSnapshot snapshot = sample();
+        timeline.addEventsOf(snapshot);
+        ChartSeries.Sample point = charts.add(snapshot);
+        Map<String, String> texts = LivePageTexts.of(snapshot, Map.of());
+        KeyCopiesTable table = KeyCopiesTable.of(snapshot, null);
+        KeyListing listing = count(snapshot);
+        List<PageFrame.Column> columns = new ArrayList<>();
+        for (HintsAndDiskColumn column : table.columns()) {
+            String id = column.node();
+            List<String> cells = new ArrayList<>();
+            table.rows()
+                    .forEach(row -> cells.add("copy " + row.cells().get(columns.size()).note()));
+            listing.rows().forEach(row -> cells.add(remark(row.count(), id)));
+            cells.add(remark(listing.total(), id));
+            columns.add(
+                    new PageFrame.Column(
+                            id,
+                            texts.get(id + ".word"),
+                            texts.get(id + ".detail"),
+                            cells,
+                            column.waiting(),
+                            texts.get(id + ".divergence"),
+                            DisplayFormat.number(point.lacking().get(id))));
+        }
+        return new PageFrame(
+                texts.get("health.headline"),
+                columns,
+                timeline.newestFirst().stream()
+                        .map(event -> event.node() + " " + event.text())
+                        .toList());
+    }
+
+    private static String remark(KeyCount count, String node) {
+        if (count.missed().containsKey(node)) {
+            return count.missed().get(node).keys() + " missed";
+        }
+        KeyCount.Share share = count.shares().get(node);
+        return share == null ? "" : share.pending() ? "under way" : share.remark();
+    }
+
+    private ClusterSnapshot sample() {
+        Map<NodeId, NodeReport> reports = new HashMap<>();
+        List<NodeProcessView> views = new ArrayList<>();
+        for (SimNode node : script.cluster.nodes) {
+            run(BETWEEN_NODES_MILLIS);
+            SimCopiesRoute route = routes.get(node.node());
+            if (route != null) {
+                reports.put(node.id, SampleReports.of(node.node(), QuorumMode.SLOPPY));
+            }
+            SampleCopies.poll(
+                    copies,
+                    node.id,
+                    now(),
+                    query -> route == null ? null : ask(node, done -> route.report(query, done)));
+            if (route != null || script.node(0).node().ring().members().contains(node.id)) {
+                views.add(
+                        SampleSnapshots.view(
+                                node.id.value(),
+                                route == null ? ProcessState.KILLED : ProcessState.UP,
+                                ""));
+            }
+        }
+        return assembler.next(now(), script.node(0).node().ring(), views, reports);
+    }
+
+    private KeyListing count(ClusterSnapshot snapshot) {
+        Map<String, KeyFolderPage> pages = new HashMap<>();
+        Map<String, NodeReport> afterwards = new HashMap<>();
+        for (NodeSnapshot shown : snapshot.running().toList()) {
+            run(BETWEEN_NODES_MILLIS);
+            SimNode simulated = script.node(SimClusterSpec.index(shown.view().id()));
+            Node node = simulated.node();
+            KeyFolderScan scan =
+                    new KeyFolderScan(
+                            node.environment().scheduler(),
+                            node.store().cells(),
+                            node.ring(),
+                            ALL_KEYS,
+                            now(),
+                            CountContext.sinceMillis(snapshot));
+            pages.put(shown.id(), ask(simulated, scan::run));
+            afterwards.put(shown.id(), SampleReports.of(node, QuorumMode.SLOPPY));
+        }
+        return KeyListing.of(ALL_KEYS, pages, true, CountContext.of(snapshot, afterwards), "");
+    }
+}
