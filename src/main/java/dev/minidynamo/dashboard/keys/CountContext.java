@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * moments, so the counts alone cannot tell a fault from a write that is under way.
  *
  * @param behind the running nodes that have missed writes
- * @param absent the nodes that do not run, and have missed exactly the {@link Tally#recent} writes
+ * @param absent the nodes that do not run, and have missed the {@link Tally#recent} writes
  * @param settledMillis the time after which a write may still be on its way to a healthy node
  */
 record CountContext(Set<String> behind, Set<String> absent, long settledMillis) {
@@ -24,8 +24,8 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
     /** Exceeds the usual timeout of a write, after which it becomes a hint. */
     private static final long WRITE_MILLIS = 4_000;
 
-    /** A node reads its clock twice for a report: for its time, and for the age of its hints. */
-    private static final long REPORT_MILLIS = 20;
+    /** Nodes round the time of their oldest hint down to a second. */
+    private static final long ROUNDING_MILLIS = 1_000;
 
     /** {@code afterwards} has the reports that nodes have sent after their counts. */
     static CountContext of(ClusterSnapshot snapshot, Map<String, NodeReport> afterwards) {
@@ -78,19 +78,27 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
     }
 
     private static long oldestHintMillis(ClusterSnapshot snapshot, NodeSnapshot target) {
-        return snapshot.running()
-                .map(NodeSnapshot::report)
-                .flatMapToLong(keeper ->
-                        keeper.hints().targets().stream()
-                                .filter(hints ->
-                                        hints.count() > 0
-                                                && hints.target().equals(target.view().id()))
-                                .mapToLong(hints ->
-                                        keeper.clock().wallMillis()
-                                                - hints.oldestAgeMillis()
-                                                - REPORT_MILLIS))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long rounded =
+                snapshot.running()
+                        .map(NodeSnapshot::report)
+                        .flatMapToLong(keeper ->
+                                keeper.hints().targets().stream()
+                                        .filter(hints ->
+                                                hints.count() > 0
+                                                        && hints.target()
+                                                                .equals(target.view().id()))
+                                        .mapToLong(hints ->
+                                                keeper.clock().wallMillis()
+                                                        - hints.oldestAgeMillis()))
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        // If the process stopped within that second, it still got the writes before.
+        long stopped = target.view().sinceMillis();
+        boolean within =
+                target.condition().stopped()
+                        && stopped > rounded
+                        && stopped - rounded < ROUNDING_MILLIS;
+        return within ? stopped : rounded;
     }
 
     private static Set<String> ids(Stream<NodeSnapshot> nodes) {

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.keys.KeyCount.Share;
 import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderPage.Tally;
 import dev.minidynamo.store.storage.KeyFolderQuery;
@@ -189,5 +194,37 @@ class KeyListingTest {
                         tuple("a", List.of(new ValueLabel("new", true))),
                         tuple("c", List.of(new ValueLabel("binary or large", false))),
                         tuple("d", List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 5000", "5400, 5400", "8000, 5000"})
+    void theMissedWritesBeginWithTheOldestHintOrWithAnEndInItsSecond(
+            long endMillis, long sinceMillis) {
+        Map<String, Object> hints = Map.of("target", "n2", "count", 1, "oldestAgeMillis", 4_000);
+        ClusterSnapshot hinted =
+                SampleSnapshots.told(
+                        SampleSnapshots.healthy(3),
+                        "n1",
+                        Map.of(
+                                "clock",
+                                Map.of("wallMillis", 9_000),
+                                "hints",
+                                Map.of("targets", List.of(hints))));
+        NodeProcessView killed =
+                new NodeProcessView(
+                        new NodeId("n2"),
+                        "n2:1",
+                        ProcessState.KILLED,
+                        null,
+                        endMillis,
+                        137,
+                        0,
+                        "",
+                        true);
+        NodeSnapshot dead =
+                new NodeSnapshot(killed, NodeCondition.DOWN, 0, NodeSnapshot.LastReport.NOTHING);
+
+        assertThat(CountContext.sinceMillis(SampleSnapshots.with(hinted, dead)))
+                .isEqualTo(sinceMillis);
     }
 }
