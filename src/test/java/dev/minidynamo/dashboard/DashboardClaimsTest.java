@@ -1,5 +1,12 @@
 package dev.minidynamo.dashboard;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.NodeReport;
@@ -11,7 +18,7 @@ import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.ClusterHealthFacts;
 import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
@@ -73,8 +80,8 @@ class DashboardClaimsTest {
     }
 
     private final Set<NodeId> outOfMemory = new HashSet<>();
-    private final List<String> story = new ArrayList<>();
-    private SimScript script;
+    private final List<String> injected = new ArrayList<>();
+    private Story story;
     private List<Key> stored;
     private QuorumMode mode;
     private int nextKey;
@@ -105,19 +112,19 @@ class DashboardClaimsTest {
     @EnumSource
     void oneOfThreeNodesHasAFaultAndAnotherDies(Fault fault) {
         start(3, QuorumMode.SLOPPY);
-        inject(fault, 0, 3);
-        checkClaimsAndKill(2, 3);
+        inject(fault, N1, 3);
+        checkClaimsAndKill(N3, 3);
         checkClaims();
     }
 
     private void start(int members, QuorumMode defaultMode) {
         mode = defaultMode;
-        script = SimScript.withSpare(members, this::assembly);
+        story = Story.ofNodes(members).spares(1).builtBy(this::assembly).start();
         stored =
                 new ArrayList<>(
-                        newKeys(SimCluster.ring(script.cluster.spec.config((2L << members) - 1))));
-        stored.addAll(newKeys(script.node(0).node().ring()));
-        stored.forEach(key -> script.put(0, key, 3, QuorumMode.SLOPPY));
+                        newKeys(SimCluster.ring(story.cluster().spec.config((2L << members) - 1))));
+        stored.addAll(newKeys(story.node(N1).ring()));
+        stored.forEach(key -> story.put(N1, key, w(3, QuorumMode.SLOPPY)));
     }
 
     private void checkClaimsAndKill(int victim, int members) {
@@ -164,7 +171,7 @@ class DashboardClaimsTest {
                 .isEqualTo(reading.isEmpty());
 
         SimNode asked =
-                script.node(SimClusterSpec.index(snapshot.nodesToAsk().getFirst().view().id()));
+                story.machine(SimClusterSpec.index(snapshot.nodesToAsk().getFirst().view().id()));
         assertThat(DashboardHealthIndicators.cluster(snapshot).getStatus())
                 .as(state)
                 .isEqualTo(reads(asked, mode) && writes(asked, mode) ? Status.UP : Status.DOWN);
@@ -172,7 +179,7 @@ class DashboardClaimsTest {
     }
 
     private String describe(ClusterSnapshot snapshot) {
-        return mode + " " + story + ": " + new ClusterHealthFacts(snapshot).sentence();
+        return mode + " " + injected + ": " + new ClusterHealthFacts(snapshot).sentence();
     }
 
     // ---- the states
@@ -188,7 +195,7 @@ class DashboardClaimsTest {
         Transport stalled =
                 (to, request, priority, timeout, onReply) -> {
                     boolean stalls =
-                            !story.isEmpty()
+                            !injected.isEmpty()
                                     && (request instanceof Request.LeafList
                                             || request instanceof Request.TreeHashes);
                     Reply busy = new Reply.Refused(Reply.Reason.OVERLOADED, "");
@@ -216,38 +223,38 @@ class DashboardClaimsTest {
     }
 
     private void inject(Fault fault, int index, int members) {
-        SimNode node = script.node(index);
-        story.add(node.id + " " + fault);
+        SimNode node = story.machine(index);
+        injected.add(node.id + " " + fault);
         switch (fault) {
-            case DEAD -> node.endFor(SimNode.End.KILL, FOR_GOOD_MILLIS);
+            case DEAD -> story.killFor(index, FOR_GOOD_MILLIS);
             case CUT_OFF ->
-                    IntStream.rangeClosed(0, members).forEach(other -> script.cut(index, other));
-            case LINK_CUT -> script.cut(index, (index + 1) % members);
+                    IntStream.rangeClosed(0, members).forEach(other -> story.cut(index, other));
+            case LINK_CUT -> story.cut(index, (index + 1) % members);
             case EMPTY -> {
-                node.endFor(SimNode.End.KILL, 100);
-                node.disk().lose();
+                story.killFor(index, millis(100));
+                story.loseDisk(index);
             }
             case MEMORY_FULL -> {
                 outOfMemory.add(node.id);
-                node.endFor(SimNode.End.KILL, 100);
+                story.killFor(index, millis(100));
             }
             case DISK_FULL -> {
                 node.disk().setCapacityBytes(1);
                 Cell large =
                         new Cell.Live(
                                 new Version(1, node.id, 0), new byte[4_000], "a/b", Cell.NEVER);
-                script.call(
+                story.runAt(
                         index, _ -> node.node().store().apply(Key.utf8("large"), large, _ -> {}));
             }
-            case JOINING -> script.cluster.operator.setDesiredMembers((2L << members) - 1);
+            case JOINING -> story.moveToMembers(IntStream.rangeClosed(0, members).toArray());
         }
-        script.run(NOTICED_MILLIS);
+        story.waitFor(NOTICED_MILLIS);
     }
 
     // ---- the requests
 
     private List<SimNode> running() {
-        return script.cluster.nodes.stream().filter(node -> node.node() != null).toList();
+        return story.cluster().nodes.stream().filter(node -> node.node() != null).toList();
     }
 
     /** Returns an unused key for each set of owners. */
@@ -259,7 +266,7 @@ class DashboardClaimsTest {
                         .count();
         Map<Set<NodeId>, Key> keys = new LinkedHashMap<>();
         while (keys.size() < sets) {
-            Key key = SimClusterSpec.key(nextKey++);
+            Key key = key(nextKey++);
             keys.putIfAbsent(Set.copyOf(ring.owners(key)), key);
         }
         return keys.values();
@@ -267,13 +274,14 @@ class DashboardClaimsTest {
 
     private boolean reads(SimNode node, QuorumMode how) {
         return stored.stream()
-                .allMatch(key -> script.get(node.index, key, 2, how) instanceof ReadOutcome.Value);
+                .allMatch(
+                        key -> story.get(node.index, key, r(2, how)) instanceof ReadOutcome.Value);
     }
 
     private boolean writes(SimNode node, QuorumMode how) {
         return newKeys(node.node().ring()).stream()
-                .allMatch(
-                        key -> script.put(node.index, key, 2, how) instanceof WriteOutcome.Written);
+                .allMatch(key ->
+                        story.put(node.index, key, w(2, how)) instanceof WriteOutcome.Written);
     }
 
     // ---- the reports

@@ -1,18 +1,23 @@
 package dev.minidynamo.cli.commands;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.bytes;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.server.runtime.FileDisk;
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.teaching.simulator.FolderCopy;
-import dev.minidynamo.teaching.simulator.SimClusterListener;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -48,14 +53,13 @@ class FolderExportTest extends CommandLineFixture {
     private Path data;
 
     private static List<FolderCopy> simulate() {
-        SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.setListener(new SimClusterListener() {});
-        script.write(0, Key.utf8("kept"), "new", null);
-        script.write(0, Key.utf8("cart/ann"), "milk", null);
-        script.write(1, Key.utf8("cart/ann"), "tea", null);
-        script.delete(0, Key.utf8("deleted"), 3);
-        script.run(2_000);
-        SimNode n1 = script.node(0);
+        Story story = Story.ofNodes(5).start();
+        story.put(N1, Key.utf8("kept"), "new", w(2));
+        story.put(N1, Key.utf8("cart/ann"), "milk", w(2));
+        story.put(N2, Key.utf8("cart/ann"), "tea", w(2));
+        story.delete(N1, Key.utf8("deleted"), w(3));
+        story.waitFor(seconds(2));
+        SimNode n1 = story.machine(N1);
         Version now = new Version(n1.node().header().timestamp(), n1.id, 1);
         Cell hint = new Cell.Live(now, bytes("h"), Cell.DEFAULT_CONTENT_TYPE, Cell.NEVER);
         Cell old =
@@ -70,7 +74,7 @@ class FolderExportTest extends CommandLineFixture {
                 new Siblings(Siblings.NOTHING, List.of(old.version()), List.of((Cell.Live) old));
         n1.node().store().apply(Key.utf8("cart/bob"), hint, _ -> {});
         n1.node().hints().setPaused(true);
-        n1.node().hints().store(script.node(1).id, Key.utf8("hinted"), hint, _ -> {});
+        n1.node().hints().store(id(N2), Key.utf8("hinted"), hint, _ -> {});
         n1.node()
                 .store()
                 .setAside()
@@ -82,8 +86,9 @@ class FolderExportTest extends CommandLineFixture {
                                 new KeyCell(Key.utf8("kept"), old),
                                 new KeyCell(Key.utf8("lost"), old)),
                         _ -> {});
-        script.run(1_000);
-        return script.cluster.nodes.stream().map(FolderCopy::whole).toList();
+        story.waitFor(seconds(1));
+        story.end();
+        return story.nodes().stream().map(story::snapshot).toList();
     }
 
     private static byte[] bytes(String text) {

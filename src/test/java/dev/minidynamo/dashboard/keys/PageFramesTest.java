@@ -1,14 +1,19 @@
 package dev.minidynamo.dashboard.keys;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.bytes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.PageFrame;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -16,7 +21,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.Tag;
@@ -40,15 +44,15 @@ class PageFramesTest {
     private static final int MAX_FRAMES = 400;
 
     private final List<PageFrame> frames = new ArrayList<>();
-    private SimScript script;
+    private Story story;
     private SimDashboard dashboard;
     private Set<String> healthy;
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void noFrameContradictsItselfAndEachOutageIsAFewLines(int members) {
-        script = SimScript.withSpare(members, PageFramesTest::withSlowHints);
-        dashboard = new SimDashboard(script);
+        story = Story.ofNodes(members).spares(1).builtBy(PageFramesTest::withSlowHints).start();
+        dashboard = new SimDashboard(story);
         healthy =
                 IntStream.rangeClosed(1, members)
                         .filter(i -> i != 2)
@@ -88,22 +92,22 @@ class PageFramesTest {
     }
 
     private void missWrites() {
-        script.node(1).endFor(SimNode.End.KILL, 12_000);
-        forEachKey(i -> script.beginPut(0, key(i), 2, QuorumMode.SLOPPY, new byte[20]));
-        String story = film("n2", "has caught up");
+        story.killFor(N2, seconds(12));
+        forEachKey(i -> story.clientOf(N1).put(key(i), bytes(20), w(2)));
+        String events = film("n2", "has caught up");
 
-        assertThat(story)
+        assertThat(events)
                 .matches(
                         "is down; missed writes: .* kept %1$s hints for it; (is starting; )?is back after 1\\d s, and is catching up; has caught up in \\d+ s: it got %1$s hints.*, and has %1$s keys"
-                                .formatted(DisplayFormat.number(keysOn(1))));
-        assertThat(cellsOf("n2")).contains(keysOn(1) + " missed");
+                                .formatted(DisplayFormat.number(keysOn(N2))));
+        assertThat(cellsOf("n2")).contains(keysOn(N2) + " missed");
         assertThat(cellsOf("n1")).contains("under way");
     }
 
     private void loseDisk() {
-        String keys = DisplayFormat.number(keysOn(1));
-        script.node(1).endFor(SimNode.End.KILL, 3_000);
-        script.node(1).disk().lose();
+        String keys = DisplayFormat.number(keysOn(N2));
+        story.killFor(N2, seconds(3));
+        story.loseDisk(N2);
 
         assertThat(film("n2", "has caught up"))
                 .matches(
@@ -114,7 +118,7 @@ class PageFramesTest {
     }
 
     private void join(int index) {
-        script.cluster.operator.setDesiredMembers((2L << index) - 1);
+        story.moveToMembers(IntStream.rangeClosed(0, index).toArray());
 
         assertThat(film("n" + (index + 1), "has caught up"))
                 .matches(
@@ -125,9 +129,8 @@ class PageFramesTest {
     }
 
     private void deleteKeys() {
-        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        forEachKey(
-                i -> script.call(0, coordinator -> coordinator.delete(key(i), options, _ -> {})));
+        OperationOptions options = w(2);
+        forEachKey(i -> story.clientOf(N1).delete(key(i), options));
         frames.clear();
         IntStream.range(0, 10).forEach(_ -> takeFrame());
 
@@ -135,8 +138,7 @@ class PageFramesTest {
     }
 
     private void forEachKey(IntConsumer request) {
-        IntStream.range(0, KEYS)
-                .forEach(i -> script.cluster.after(1_000 + 2L * i, () -> request.accept(i)));
+        IntStream.range(0, KEYS).forEach(i -> story.after(1_000 + 2L * i, () -> request.accept(i)));
     }
 
     private static Key key(int number) {
@@ -144,7 +146,7 @@ class PageFramesTest {
     }
 
     private long keysOn(int index) {
-        return script.node(index).node().store().status().liveKeys();
+        return story.node(index).store().status().liveKeys();
     }
 
     private Stream<String> cellsOf(String node) {

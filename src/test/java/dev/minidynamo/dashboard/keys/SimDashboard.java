@@ -1,5 +1,9 @@
 package dev.minidynamo.dashboard.keys;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.store.coordinator.QuorumMode.SLOPPY;
+
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.PageFrame;
@@ -20,9 +24,8 @@ import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.copies.SimCopiesRoute;
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderQuery;
@@ -45,7 +48,7 @@ final class SimDashboard {
     private static final long BETWEEN_NODES_MILLIS = 30;
     private static final KeyFolderQuery ALL_KEYS = new KeyFolderQuery("", "", "", 26);
 
-    private final SimScript script;
+    private final Story story;
     private final Map<Node, SimCopiesRoute> routes = new HashMap<>();
     private final CopyPoller copies = new CopyPoller(null);
     private final SnapshotAssembler assembler = new SnapshotAssembler(copies);
@@ -55,31 +58,31 @@ final class SimDashboard {
                     ProcessSupervisor.ofAgents(
                             SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
 
-    SimDashboard(SimScript script) {
-        this.script = script;
+    SimDashboard(Story story) {
+        this.story = story;
     }
 
     /** Lets time pass. Like a real node, each new process records its changes from the start. */
     private void run(long millis) {
         for (long i = 0; i < millis; i++) {
-            script.run(1);
+            story.waitFor(millis(1));
             running().forEach(node -> routes.computeIfAbsent(node.node(), SimCopiesRoute::new));
         }
     }
 
     private List<SimNode> running() {
-        return script.cluster.nodes.stream().filter(node -> node.node() != null).toList();
+        return story.cluster().nodes.stream().filter(node -> node.node() != null).toList();
     }
 
     private long now() {
-        return script.node(0).clock.wallMillis();
+        return story.machine(N1).clock.wallMillis();
     }
 
     private <T> T ask(SimNode node, Consumer<Consumer<T>> request) {
         List<T> answers = new ArrayList<>();
-        script.call(node.index, _ -> request.accept(answers::add));
+        story.runAt(node.index, _ -> request.accept(answers::add));
         while (answers.isEmpty()) {
-            run(1);
+            run(millis(1));
         }
         return answers.getFirst();
     }
@@ -128,18 +131,18 @@ final class SimDashboard {
     private ClusterSnapshot sample() {
         Map<NodeId, NodeReport> reports = new HashMap<>();
         List<NodeProcessView> views = new ArrayList<>();
-        for (SimNode node : script.cluster.nodes) {
+        for (SimNode node : story.cluster().nodes) {
             run(BETWEEN_NODES_MILLIS);
             SimCopiesRoute route = routes.get(node.node());
             if (route != null) {
-                reports.put(node.id, SampleReports.of(node.node(), QuorumMode.SLOPPY));
+                reports.put(node.id, SampleReports.of(node.node(), SLOPPY));
             }
             SampleCopies.poll(
                     copies,
                     node.id,
                     now(),
                     query -> route == null ? null : ask(node, done -> route.report(query, done)));
-            if (route != null || script.node(0).node().ring().members().contains(node.id)) {
+            if (route != null || story.node(N1).ring().members().contains(node.id)) {
                 views.add(
                         SampleSnapshots.view(
                                 node.id.value(),
@@ -147,7 +150,7 @@ final class SimDashboard {
                                 ""));
             }
         }
-        return assembler.next(now(), script.node(0).node().ring(), views, reports);
+        return assembler.next(now(), story.node(N1).ring(), views, reports);
     }
 
     private KeyListing count(ClusterSnapshot snapshot) {
@@ -155,7 +158,7 @@ final class SimDashboard {
         Map<String, NodeReport> afterwards = new HashMap<>();
         for (NodeSnapshot shown : snapshot.running().toList()) {
             run(BETWEEN_NODES_MILLIS);
-            SimNode simulated = script.node(SimClusterSpec.index(shown.view().id()));
+            SimNode simulated = story.machine(SimClusterSpec.index(shown.view().id()));
             Node node = simulated.node();
             KeyFolderScan scan =
                     new KeyFolderScan(
@@ -166,7 +169,7 @@ final class SimDashboard {
                             now(),
                             CountContext.sinceMillis(snapshot));
             pages.put(shown.id(), ask(simulated, scan::run));
-            afterwards.put(shown.id(), SampleReports.of(node, QuorumMode.SLOPPY));
+            afterwards.put(shown.id(), SampleReports.of(node, SLOPPY));
         }
         return KeyListing.of(ALL_KEYS, pages, true, CountContext.of(snapshot, afterwards), "");
     }

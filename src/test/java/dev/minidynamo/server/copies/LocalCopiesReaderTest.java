@@ -1,5 +1,13 @@
 package dev.minidynamo.server.copies;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
@@ -12,7 +20,7 @@ import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -23,9 +31,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
-import dev.minidynamo.teaching.simulator.SimClusterListener;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,40 +44,39 @@ import java.util.stream.Stream;
 /** What a simulated node reports about itself. Its peers are down, so nothing repairs it. */
 class LocalCopiesReaderTest {
 
-    private static final NodeId N2 = SimClusterSpec.id(1);
+    private static final NodeId PEER = id(N2);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+    private final Story story = Story.ofNodes(3).start();
     private LocalCopiesReader reader;
 
     @BeforeEach
     void theNodeIsAlone() {
-        script.cluster.setListener(new SimClusterListener() {});
-        script.node(1).endFor(SimNode.End.KILL, 10_000_000);
-        script.node(2).endFor(SimNode.End.KILL, 10_000_000);
+        story.kill(N2);
+        story.kill(N3);
         reader = new LocalCopiesReader(node());
     }
 
     private Node node() {
-        return script.node(0).node();
+        return story.node(N1);
     }
 
     private <T> T await(Consumer<Consumer<T>> action) {
         List<T> results = new ArrayList<>();
         action.accept(results::add);
-        assertThat(script.runUntil(() -> !results.isEmpty(), 60_000)).isTrue();
+        story.waitUntil(() -> !results.isEmpty(), minutes(1));
         return results.getFirst();
     }
 
     private Cell cell(String value) {
-        script.run(1);
+        story.waitFor(millis(1));
         long now = Version.timestampOf(node().environment().clock().wallMillis());
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        return new Cell.Live(new Version(now, N2, 1), bytes, "text/plain", Cell.NEVER);
+        return new Cell.Live(new Version(now, PEER, 1), bytes, "text/plain", Cell.NEVER);
     }
 
     private void write(String key, Cell cell, Cause cause, NodeId hintFor) {
         Request write = new Request.Write(Key.utf8(key), cell, cause, hintFor);
-        Reply reply = await(done -> node().handler().handle(N2, write, done));
+        Reply reply = await(done -> node().handler().handle(PEER, write, done));
         assertThat(reply.isStored()).as("%s", reply).isTrue();
     }
 
@@ -100,10 +104,10 @@ class LocalCopiesReaderTest {
     }
 
     private void restart() {
-        script.node(0).endFor(SimNode.End.KILL, 100);
-        script.run(5_000);
+        story.killFor(N1, millis(100));
+        story.waitFor(seconds(5));
         reader = new LocalCopiesReader(node());
-        script.run(100);
+        story.waitFor(millis(100));
     }
 
     @Test
@@ -111,7 +115,7 @@ class LocalCopiesReaderTest {
         for (int i = 0; i < 100; i++) {
             put("k" + i, "value");
         }
-        write("hinted", cell("for n2"), Cause.CLIENT, N2);
+        write("hinted", cell("for n2"), Cause.CLIENT, PEER);
         put("k7", "again");
         restart();
         put("k98", "after the restart");
@@ -149,7 +153,7 @@ class LocalCopiesReaderTest {
         write("lunch", cell("fish"), Cause.HINT, null);
 
         assertThat(state("lunch").change().cause()).isEqualTo(Cause.HINT);
-        assertThat(state("lunch").change().from()).isEqualTo(N2);
+        assertThat(state("lunch").change().from()).isEqualTo(PEER);
         assertThat(report().hintsReceived()).isOne();
     }
 
@@ -167,7 +171,7 @@ class LocalCopiesReaderTest {
     @Test
     void hintsAreListedInPagesAndShownAfterARestart() {
         for (int i = 0; i < 45; i++) {
-            write("k" + i, cell("for n2"), Cause.CLIENT, N2);
+            write("k" + i, cell("for n2"), Cause.CLIENT, PEER);
         }
         restart();
 
@@ -175,7 +179,7 @@ class LocalCopiesReaderTest {
         int pages = 0;
         for (Integer cursor = 0; cursor != null; pages++) {
             int from = cursor;
-            HintPage page = await(done -> reader.hints(N2, from, done));
+            HintPage page = await(done -> reader.hints(PEER, from, done));
             page.hints().forEach(hint -> listed.add(name(hint.key())));
             cursor = page.cursor();
         }
@@ -184,7 +188,7 @@ class LocalCopiesReaderTest {
         assertThat(pages).isEqualTo(3);
         assertThat(report().keys())
                 .hasSize(LocalCopiesReader.RECENT_KEYS)
-                .allSatisfy(state -> assertThat(state.hints().getFirst().target()).isEqualTo(N2));
+                .allSatisfy(state -> assertThat(state.hints().getFirst().target()).isEqualTo(PEER));
     }
 
     @Test

@@ -343,10 +343,10 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             Membership theirs = other.node() == null ? ring : other.node().ring().members();
             InvariantViolation.check(
                     ring.epoch() < 0
-                            || Ring.fingerprintOf(theirs) != Ring.fingerprintOf(ring)
                             || theirs.epoch() < 0
                             || (theirs.config().r() == ring.config().r()
-                                    && theirs.config().w() == ring.config().w()),
+                                    && theirs.config().w() == ring.config().w())
+                            || Ring.fingerprintOf(theirs) != Ring.fingerprintOf(ring),
                     "P5",
                     () -> "%s and %s have other r and w".formatted(node.id, other.id));
         }
@@ -483,7 +483,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** I2 and I9: the cell is what a put wrote to this key. */
     void wasWritten(Key key, Cell.Live cell) {
-        if (monitor.isPlanted(cell.version())) {
+        if (!monitor.follows(key) || monitor.isPlanted(cell.version())) {
             return;
         }
         RecordedOperation source = monitor.putOf(key, cell);

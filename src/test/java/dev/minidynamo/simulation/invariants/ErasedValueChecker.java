@@ -9,13 +9,11 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,16 +29,16 @@ import java.util.stream.Stream;
 public final class ErasedValueChecker {
 
     private final SimCluster cluster;
-    private final Supplier<SimulationPlan> plan;
+    private final InvariantMonitor monitor;
     private final VersionContentChecker versions;
     private final Map<Key, Version> owed = new TreeMap<>();
     private final List<SimDisk> movedAway = new ArrayList<>();
     private long destroyedNanos = -1;
 
     ErasedValueChecker(
-            SimCluster cluster, Supplier<SimulationPlan> plan, VersionContentChecker versions) {
+            SimCluster cluster, InvariantMonitor monitor, VersionContentChecker versions) {
         this.cluster = cluster;
-        this.plan = plan;
+        this.monitor = monitor;
         this.versions = versions;
     }
 
@@ -53,7 +51,7 @@ public final class ErasedValueChecker {
                                 FaultKind.MISPLACED_BLOCK,
                                 FaultKind.MISDIRECTED_WRITE,
                                 FaultKind.READ_ERROR)
-                        .noneMatch(kind -> PlanQueries.has(plan.get(), kind));
+                        .noneMatch(kind -> PlanQueries.has(monitor.plan(), kind));
     }
 
     void acknowledged(RecordedOperation write) {
@@ -100,6 +98,6 @@ public final class ErasedValueChecker {
     private Map<Key, Cell> readWithout(SimNode lost) {
         List<SimDisk> disks = new ArrayList<>(movedAway);
         cluster.nodes.stream().filter(node -> node != lost).map(SimNode::disk).forEach(disks::add);
-        return FolderContents.of(disks);
+        return monitor.readFolders(disks);
     }
 }

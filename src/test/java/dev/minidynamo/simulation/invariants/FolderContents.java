@@ -33,8 +33,12 @@ public final class FolderContents {
 
     /** Returns the merged cell of each key. */
     public static Map<Key, Cell> of(List<SimDisk> disks) {
+        return of(disks, MAX_KEY_BYTES);
+    }
+
+    static Map<Key, Cell> of(List<SimDisk> disks, long maxKeyBytes) {
         Map<Key, Cell> cells = new TreeMap<>();
-        read(disks, found -> cells.put(found.key(), found.cell()));
+        read(disks, maxKeyBytes, found -> cells.put(found.key(), found.cell()));
         return cells;
     }
 
@@ -47,6 +51,7 @@ public final class FolderContents {
         for (SimDisk disk : disks) {
             read(
                     List.of(disk),
+                    MAX_KEY_BYTES,
                     found ->
                             Stream.of(found.kept(), found.setAside())
                                     .filter(Objects::nonNull)
@@ -58,7 +63,8 @@ public final class FolderContents {
         return values;
     }
 
-    private static void read(List<SimDisk> disks, Consumer<OfflineFolderReader.Found> output) {
+    private static void read(
+            List<SimDisk> disks, long maxKeyBytes, Consumer<OfflineFolderReader.Found> output) {
         List<OfflineFolder> folders = new ArrayList<>();
         for (SimDisk disk : disks) {
             try {
@@ -68,7 +74,7 @@ public final class FolderContents {
             }
         }
         try (OfflineFolderReader reader =
-                new OfflineFolderReader(folders, new byte[0], MAX_KEY_BYTES, _ -> {})) {
+                new OfflineFolderReader(folders, new byte[0], maxKeyBytes, _ -> {})) {
             reader.forEach(output);
         }
     }

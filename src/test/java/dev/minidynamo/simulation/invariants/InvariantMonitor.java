@@ -15,6 +15,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
@@ -23,6 +24,7 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +72,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         this.snapshots = new SnapshotWitnessTracker(cluster, this::plan, stores);
         this.lists = new ListChecker(cluster, this);
         this.deadlines = new DeadlineChecker(cluster);
-        this.erasedValues = new ErasedValueChecker(cluster, this::plan, versions);
+        this.erasedValues = new ErasedValueChecker(cluster, this, versions);
         this.mayBeMisled = PlanQueries.mayMislead(plan);
         cluster.keys.forEach(this::follow);
     }
@@ -101,6 +103,15 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     /** Returns the put that wrote a cell, or null. */
     RecordedOperation putOf(Key key, Cell.Live cell) {
         return history.operation(RecordedOperation.idOf(cell));
+    }
+
+    Map<Key, Cell> readFolders(List<SimDisk> disks) {
+        return FolderContents.of(disks);
+    }
+
+    /** Whether the versions of a key are checked. */
+    boolean follows(Key key) {
+        return true;
     }
 
     /** Whether no two puts have the same value. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * P15: what the pages of lists contain.
@@ -80,23 +81,25 @@ public final class ListChecker {
 
     public void list(PlanStep.Listing listing) {
         new SimBulkClient(cluster)
-                .list(
+                .list(listing, (after, options) -> beginPage(listing, after, options));
+    }
+
+    /** Records the request for a page, and returns the receiver of its outcome. */
+    public Consumer<ListOutcome> beginPage(
+            PlanStep.Listing listing, Key after, OperationOptions options) {
+        SimNode node = cluster.nodes.get(listing.node());
+        Page page =
+                new Page(
                         listing,
-                        (after, options) -> {
-                            SimNode node = cluster.nodes.get(listing.node());
-                            Page page =
-                                    new Page(
-                                            listing,
-                                            after,
-                                            cluster.loop.nowNanos(),
-                                            node.ring(),
-                                            floors(node, options),
-                                            metByQuorums(node, options.quorum()),
-                                            new TreeSet<>());
-                            cluster.trace.add(22, listing.node(), () -> "client: " + page);
-                            open.add(page);
-                            return outcome -> ended(page, outcome);
-                        });
+                        after,
+                        cluster.loop.nowNanos(),
+                        node.ring(),
+                        floors(node, options),
+                        metByQuorums(node, options.quorum()),
+                        new TreeSet<>());
+        cluster.trace.add(22, listing.node(), () -> "client: " + page);
+        open.add(page);
+        return outcome -> ended(page, outcome);
     }
 
     /** A coordinator that is no owner can be a fallback itself, which takes no message. */
@@ -172,7 +175,10 @@ public final class ListChecker {
                     covers(page, keys, key) && (previous == null || page.precedes(previous, key)),
                     key + " is out of order",
                     page);
-            check(!monitor.versions().isDelete(key, entry.version()), key + " is deleted", page);
+            check(
+                    !monitor.follows(key) || !monitor.versions().isDelete(key, entry.version()),
+                    key + " is deleted",
+                    page);
             previous = key;
         }
         check(keys.entries().size() <= page.listing.limit(), "too many keys", page);

@@ -185,13 +185,13 @@ public final class LostWriteChecker {
     /** I1: looks who holds what was acknowledged of a key. */
     void lookAt(Key key) {
         Version version = acknowledged(key);
-        if (version == null || isStored(key, version)) {
+        if (version == null || isStored(key, version) || isForgotten(key, version)) {
             onlyHinted.remove(key);
             return;
         }
         onlyHinted.add(key);
         InvariantViolation.check(
-                isForgotten(key, version) || isHinted(key, version),
+                isHinted(key, version),
                 "I1",
                 () -> "nobody holds the acknowledged " + version + " of " + key);
     }

@@ -17,6 +17,7 @@ import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
@@ -93,6 +94,11 @@ public final class StoryMonitor extends InvariantMonitor {
         return similar.contains(key);
     }
 
+    @Override
+    boolean follows(Key key) {
+        return puts.containsKey(key);
+    }
+
     /** Records a cell that the story is about to put into a store. */
     public void planted(Key key, Cell cell) {
         if (!(cell instanceof Siblings) && tryToFollow(key)) {
@@ -128,6 +134,12 @@ public final class StoryMonitor extends InvariantMonitor {
     @Override
     long leastAgeMillis(SimNode node) {
         return node.last().options().antiEntropy().leastAgeMillis();
+    }
+
+    /** Reads in one pass, because a story may have many thousands of keys. */
+    @Override
+    Map<Key, Cell> readFolders(List<SimDisk> disks) {
+        return FolderContents.of(disks, /* maxKeyBytes= */ 256 << 20);
     }
 
     // ---- requests of clients
@@ -242,8 +254,8 @@ public final class StoryMonitor extends InvariantMonitor {
 
     private boolean isChecked(Request request) {
         return switch (request) {
-            case Request.Write write -> puts.containsKey(write.key());
-            case Request.Read read -> puts.containsKey(read.key());
+            case Request.Write write -> follows(write.key());
+            case Request.Read read -> follows(read.key());
             default -> true;
         };
     }

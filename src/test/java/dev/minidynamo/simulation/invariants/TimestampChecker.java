@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeTools;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -67,12 +68,12 @@ final class TimestampChecker {
         for (SimNode node : cluster.nodes) {
             Node running = node.opened();
             if (running != null
-                    && running.header().timestamp() > limit
+                    && NodeTools.lastTimestamp(running) > limit
                     && running.failureDetector().knownClocks() <= 0.5) {
                 trustedUpToMillis =
                         Math.max(
                                 trustedUpToMillis,
-                                running.header().timestamp() >>> Version.COUNTER_BITS);
+                                NodeTools.lastTimestamp(running) >>> Version.COUNTER_BITS);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.minidynamo.simulation.story;
 import static dev.minidynamo.simulation.story.StoryTerms.bytes;
 import static dev.minidynamo.simulation.story.StoryTerms.days;
 import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
 
@@ -20,6 +21,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -30,6 +32,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.FolderCopy;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -94,6 +97,8 @@ public final class Story {
     private final List<RequestObserver> requestObservers = new ArrayList<>();
     private final List<Consumer<SimNode>> startObservers = new ArrayList<>();
     private BiFunction<Integer, Request, RequestFate> fates = (_, _) -> RequestFate.SENT;
+    private SiblingLimits cartLimits;
+    private final StoryCopies copies = new StoryCopies(this);
     private long events;
 
     public static StorySetup ofNodes(int members) {
@@ -115,7 +120,7 @@ public final class Story {
                                 .transport(ports)
                                 .send(to, request, priority, timeout, onReply);
         return setup.assembly(
-                given,
+                cartLimits == null ? given : PlanQueries.withLimits(given, cartLimits),
                 nodesFiles.getOrDefault(given.self(), given.cluster()),
                 ports.withRemote(remote));
     }
@@ -195,6 +200,11 @@ public final class Story {
         return holds[0];
     }
 
+    public void waitForOneEvent() {
+        long before = events;
+        waitUntil(() -> events > before, FOR_GOOD);
+    }
+
     public <T> T waitForAnswer(PendingAnswer<T> pending, long limitMillis) {
         waitUntil(pending::hasArrived, limitMillis);
         return pending.answer();
@@ -260,6 +270,10 @@ public final class Story {
         return machine(node).disk();
     }
 
+    public StoryCopies copies() {
+        return copies;
+    }
+
     public boolean isUp(int node) {
         return node(node) != null;
     }
@@ -277,6 +291,10 @@ public final class Story {
     /** Whether a node is up, and counts in reads. */
     public boolean hasCaughtUp(int node) {
         return isUp(node) && node(node).catchUp().mayAnswer() == ReadEligibility.YES;
+    }
+
+    public boolean allHaveCaughtUp() {
+        return nodes().stream().allMatch(this::hasCaughtUp);
     }
 
     /** Whether these nodes have the same ring, and nothing left to copy or hand over. */
@@ -319,6 +337,11 @@ public final class Story {
     public void start(int node) {
         startedByHand.set(node);
         machine(node).boot();
+    }
+
+    public void startAndWait(int node) {
+        start(node);
+        waitUntil(() -> isUp(node), seconds(10));
     }
 
     /** Kills a node, which stays down until {@link #start}. */
@@ -619,6 +642,13 @@ public final class Story {
     public void restartWith(List<Integer> restarted, StoryNodesFile file) {
         nodes().forEach(node -> giveFile(node, file));
         restarted.forEach(this::restart);
+    }
+
+    /** Restarts all nodes with other limits for carts, and waits until they know each other. */
+    public void restartWithLimits(SiblingLimits limits) {
+        cartLimits = limits;
+        killAllFor(millis(100));
+        waitFor(StorySetup.START_MILLIS);
     }
 
     private static long maskOf(int... nodes) {

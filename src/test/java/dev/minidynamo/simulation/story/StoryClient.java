@@ -7,11 +7,14 @@ import dev.minidynamo.store.coordinator.BatchOperation;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.HashMap;
@@ -67,14 +70,35 @@ public final class StoryClient {
                 node.get(key, options, monitor.beginRead(machine, key, options, 0).andThen(done)));
     }
 
-    public PendingAnswer<ListOutcome> list(Request.Scan page, OperationOptions options) {
-        return list(page, /* withValues= */ false, options);
+    /** Lists the first keys, without their values. */
+    public PendingAnswer<ListOutcome> list(int limit, OperationOptions options) {
+        return list(/* after= */ null, limit, /* withValues= */ false, options);
     }
 
     public PendingAnswer<ListOutcome> list(
-            Request.Scan page, boolean withValues, OperationOptions options) {
-        return pending(
-                done -> send(node -> node.list(page.toListKeys(), withValues, options, done)));
+            Key after, int limit, boolean withValues, OperationOptions options) {
+        Request.ListKeys page =
+                new Request.ListKeys(KeyRange.ALL, /* reverse= */ false, limit).following(after);
+        PlanStep.Listing listing =
+                new PlanStep.Listing(
+                        story.now(),
+                        machine.index,
+                        /* prefix= */ "",
+                        /* start= */ "",
+                        /* end= */ "",
+                        /* reverse= */ false,
+                        limit,
+                        options.mode() == QuorumMode.STRICT,
+                        options.quorum(),
+                        withValues);
+        PendingAnswer<ListOutcome> answer = new PendingAnswer<>();
+        send(node ->
+                node.list(
+                        page,
+                        withValues,
+                        options,
+                        monitor.lists().beginPage(listing, after, options).andThen(answer)));
+        return answer;
     }
 
     public void batch(List<BatchLine> lines, BatchListener listener) {

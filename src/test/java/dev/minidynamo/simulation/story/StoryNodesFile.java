@@ -6,18 +6,23 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import java.util.List;
 
 /** A {@code nodes.json} that a story gives to some of its nodes. */
-public record StoryNodesFile(List<Integer> members, int n, int r, int w) {
+public record StoryNodesFile(List<Integer> members, int n, int r, int w, List<String> siblings) {
 
     public StoryNodesFile n(int copies) {
-        return new StoryNodesFile(members, copies, r, w);
+        return new StoryNodesFile(members, copies, r, w, siblings);
     }
 
     public StoryNodesFile r(int answers) {
-        return new StoryNodesFile(members, n, answers, w);
+        return new StoryNodesFile(members, n, answers, w, siblings);
     }
 
     public StoryNodesFile w(int acknowledgements) {
-        return new StoryNodesFile(members, n, r, acknowledgements);
+        return new StoryNodesFile(members, n, r, acknowledgements, siblings);
+    }
+
+    /** Lets carts keep siblings, as in the first file of a story. */
+    public StoryNodesFile withCarts() {
+        return new StoryNodesFile(members, n, r, w, List.of(SimClusterSpec.SIBLINGS));
     }
 
     ClusterConfig config(SimClusterSpec spec) {
@@ -27,6 +32,7 @@ public record StoryNodesFile(List<Integer> members, int n, int r, int w) {
                 spec.vnodes(),
                 n,
                 r,
-                w);
+                w,
+                siblings);
     }
 }

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 public final class StorySetup {
 
     /** Long enough for new nodes to know each other, and to agree on their ring. */
-    private static final long START_MILLIS = 6_000;
+    static final long START_MILLIS = 6_000;
 
     private static final SimNetwork.Rates RELIABLE_NETWORK =
             new SimNetwork.Rates(0, 0, 0, 100, 300);
@@ -102,6 +102,19 @@ public final class StorySetup {
                 .coordinator(_ -> CoordinatorOptions.of(1 << 20));
     }
 
+    /** Like {@link #productionTimes}, with stores that take many thousands of keys at once. */
+    public StorySetup asInProduction() {
+        return productionTimes()
+                .stores((node, _) -> {
+                    StoreOptions real = StoreOptions.defaults("sim", SimClusterSpec.id(node));
+                    return real.withLog(
+                            real.log()
+                                    .withSync(sync)
+                                    .withSegments(1 << 20, 1 << 16)
+                                    .withReserve(1 << 16));
+                });
+    }
+
     public StorySetup stores(UnaryOperator<StoreOptions> change) {
         return stores((_, options) -> change.apply(options));
     }
@@ -139,6 +152,16 @@ public final class StorySetup {
         Story story = notStarted();
         story.startAll();
         story.waitFor(START_MILLIS);
+        return story;
+    }
+
+    /** Like {@link #start}, and gives the owners values that are a minute old. */
+    public Story startWithKeys(int count) {
+        Story story = start();
+        StoryCopies copies = story.copies();
+        StoryTerms.keys(0, count)
+                .forEach(key -> copies.plantOnOwners(key, copies.value(60_000, 20)));
+        story.waitFor(100);
         return story;
     }
 

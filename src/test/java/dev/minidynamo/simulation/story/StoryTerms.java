@@ -136,9 +136,9 @@ public final class StoryTerms {
                 ring.without(IntStream.of(nodes).mapToObj(StoryTerms::id).toArray(NodeId[]::new));
     }
 
-    /** Returns a {@code nodes.json} with these members, N=3 and R=W=2. */
+    /** Returns a {@code nodes.json} with these members, N=3, R=W=2, and no carts. */
     public static StoryNodesFile nodesFile(List<Integer> members) {
-        return new StoryNodesFile(members, 3, 2, 2);
+        return new StoryNodesFile(members, 3, 2, 2, List.of());
     }
 
     public static StoryNodesFile nodesFile(Integer... members) {

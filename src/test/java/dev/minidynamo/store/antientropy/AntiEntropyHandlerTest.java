@@ -1,7 +1,13 @@
 package dev.minidynamo.store.antientropy;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -16,7 +22,7 @@ import java.util.List;
 /** A node refuses a request of a peer that is too large, or for a part that its tree lacks. */
 class AntiEntropyHandlerTest {
 
-    private final ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 5);
+    private final Story story = Story.ofNodes(3).asInProduction().startWithKeys(5);
 
     @Test
     void hashesAreGivenOnlyForNodesOfTheTree() {
@@ -53,8 +59,11 @@ class AntiEntropyHandlerTest {
 
     private Reply ask(Request request) {
         List<Reply> replies = new ArrayList<>();
-        net.node(1).send(net.node(2).id, request, Priority.CLIENT, 5_000, replies::add);
-        net.loop.runUntil(() -> !replies.isEmpty(), 10_000);
+        story.node(N1)
+                .environment()
+                .remote()
+                .send(id(N2), request, Priority.CLIENT, 5_000, replies::add);
+        story.waitUntil(() -> !replies.isEmpty(), seconds(10));
         return replies.getFirst();
     }
 }

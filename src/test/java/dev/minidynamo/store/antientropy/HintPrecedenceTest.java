@@ -1,19 +1,24 @@
 package dev.minidynamo.store.antientropy;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -47,19 +52,20 @@ class HintPrecedenceTest {
     @ValueSource(ints = {HintPrecedence.MIN_HINTS - 1, HintPrecedence.MIN_HINTS})
     @Tag("slow")
     void manyHintsEndAComparisonThatIsUnderWay(int hints) {
-        ReplicaClusterFixture net = ReplicaClusterFixture.filled(2, 2, 1, 0);
-        net.node(1).antiEntropy.setEnabled(false);
+        Story story = Story.ofNodes(2).n(2).r(1).w(1).asInProduction().startWithKeys(0);
+        story.node(N1).antiEntropy().setEnabled(false);
         for (int i = 0; i < 2_000; i++) {
-            net.node(1).put("key-" + i, net.live(60_000, 20));
+            story.plant(N1, key(i), story.copies().value(minutes(1), 20));
         }
-        assertThat(net.loop.runUntil(() -> net.node(2).size() > 0, 10_000)).isTrue();
+        story.waitUntil(() -> story.copies().countAt(N2) > 0, seconds(10));
 
         for (int i = 0; i < hints; i++) {
-            net.node(2).antiEntropy.onHintStored();
+            story.node(N2).antiEntropy().onHintStored();
         }
 
-        assertThat(net.converges(2_000)).isEqualTo(hints < HintPrecedence.MIN_HINTS);
-        assertThat(net.converges(10_000)).isTrue();
+        assertThat(story.copies().convergeWithin(seconds(2)))
+                .isEqualTo(hints < HintPrecedence.MIN_HINTS);
+        assertThat(story.copies().convergeWithin(seconds(10))).isTrue();
     }
 
     /** The links are slow, so that a comparison begins before many hints have arrived. */
@@ -67,36 +73,27 @@ class HintPrecedenceTest {
     @ValueSource(booleans = {false, true})
     @Tag("slow")
     void aMissedWriteTravelsOnceEvenIfTheHintsStop(boolean stop) {
-        SimScript script =
-                SimScript.of(
-                        3,
-                        (given, ports) ->
-                                new SimNodeFactory.Production(
-                                        new NodeOptions(
-                                                given.self(),
-                                                given.cluster(),
-                                                given.store()
-                                                        .withMaintenance(
-                                                                StoreOptions.defaults(
-                                                                                "sim", given.self())
-                                                                        .maintenance()),
-                                                HintOptions.of(true, SyncMode.ALWAYS),
-                                                AntiEntropyOptions.of(true, 1_000, 20_000),
-                                                given.coordinator()),
-                                        ports));
-        script.node(1).endFor(SimNode.End.KILL, 30_000);
-        script.run(5_000);
+        Story story =
+                Story.ofNodes(3)
+                        .stores((node, small) ->
+                                small.withMaintenance(
+                                        StoreOptions.defaults("sim", id(node)).maintenance()))
+                        .hints(_ -> HintOptions.of(true, SyncMode.ALWAYS))
+                        .antiEntropy(_ -> AntiEntropyOptions.of(true, 1_000, 20_000))
+                        .start();
+        story.killFor(N2, seconds(30));
+        story.waitFor(seconds(5));
         for (int i = 0; i < KEYS; i++) {
-            script.put(0, SimClusterSpec.key(i), 2, QuorumMode.SLOPPY);
+            story.put(N1, key(i), w(2));
         }
-        script.cluster.network.links().slow(0, 1, 300);
-        script.cluster.network.links().slow(2, 1, 50);
-        HintManager hints = script.node(0).node().hints();
-        assertThat(script.runUntil(() -> hints.status().count() < KEYS / 2, 60_000)).isTrue();
+        story.delayMessages(N1, N2, millis(300));
+        story.delayMessages(N3, N2, millis(50));
+        HintManager hints = story.node(N1).hints();
+        story.waitUntil(() -> hints.status().count() < KEYS / 2, minutes(1));
         hints.setPaused(stop);
 
-        Node returned = script.node(1).node();
-        assertThat(script.runUntil(() -> returned.store().liveKeys() == KEYS, 60_000)).isTrue();
+        Node returned = story.node(N2);
+        story.waitUntil(() -> returned.store().liveKeys() == KEYS, minutes(1));
         long delivered = hints.status().targets().getFirst().delivered();
         long stillToCome = stop ? 0 : hints.status().count();
         assertThat(delivered + stillToCome + returned.antiEntropy().status().totalPulled())

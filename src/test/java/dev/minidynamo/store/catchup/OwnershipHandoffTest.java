@@ -1,9 +1,14 @@
 package dev.minidynamo.store.catchup;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.days;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 
@@ -15,87 +20,86 @@ import java.util.List;
 @DisplayName("Copies on nodes that do not own them leave once the owners have them (P4)")
 class OwnershipHandoffTest {
 
-    private final ReplicaClusterFixture net = new ReplicaClusterFixture(3, 5, 3, 2);
+    private final Story story = Story.ofNodes(5).asInProduction().seed(3).start();
 
     @Test
     void afterAChangeOfTheRingEachKeyIsOnItsOwnersOnly() {
-        net.startFresh();
+
         for (int i = 0; i < 1_000; i++) {
-            Cell cell = i % 7 == 0 ? net.tombstone(60_000) : net.live(60_000, 30);
-            String key = "key-" + i;
-            net.nodes.values().forEach(node -> node.put(key, cell));
+            Cell cell =
+                    i % 7 == 0
+                            ? story.copies().tombstone(minutes(1))
+                            : story.copies().value(minutes(1), 30);
+            Key key = key(i);
+            story.nodes().forEach(node -> story.plant(node, key, cell));
         }
-        assertThat(net.converges(30_000)).isTrue();
-        assertThat(net.node(1).antiEntropy.status().straysHandedOver()).isPositive();
-        assertThat(net.node(1).antiEntropy.status().strays()).isZero();
+        assertThat(story.copies().convergeWithin(seconds(30))).isTrue();
+        assertThat(story.node(N1).antiEntropy().status().straysHandedOver()).isPositive();
+        assertThat(story.node(N1).antiEntropy().status().strays()).isZero();
     }
 
     @Test
     void theOnlyCopyReachesAllOwnersBeforeItLeaves() {
-        net.startFresh();
-        Key key = Key.utf8("only");
-        ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
-        ReplicaNode dead = net.nodes.get(net.ring.preferenceList(key).owners().get(1));
-        dead.kill();
-        net.loop.runFor(5_000);
-        Cell cell = net.live(60_000, 30);
-        stranger.put("only", cell);
-        net.loop.runFor(20_000);
-        assertThat(stranger.cell("only")).isEqualTo(cell);
-        dead.startAndWait();
-        assertThat(net.converges(20_000)).isTrue();
-        assertThat(stranger.size()).isZero();
-        assertThat(dead.cell("only")).isEqualTo(cell);
-        net.loop.runFor(1_000);
-        stranger.kill();
-        stranger.startAndWait();
-        assertThat(stranger.size()).isZero();
+
+        Key key = key("only");
+        int stranger = story.preferenceList(key).get(3);
+        int dead = story.preferenceList(key).get(1);
+        story.kill(dead);
+        story.waitFor(seconds(5));
+        Cell cell = story.copies().value(minutes(1), 30);
+        story.plant(stranger, key("only"), cell);
+        story.waitFor(seconds(20));
+        assertThat(story.copies().at(stranger, key("only"))).isEqualTo(cell);
+        story.startAndWait(dead);
+        assertThat(story.copies().convergeWithin(seconds(20))).isTrue();
+        assertThat(story.copies().countAt(stranger)).isZero();
+        assertThat(story.copies().at(dead, key("only"))).isEqualTo(cell);
+        story.waitFor(seconds(1));
+        story.kill(stranger);
+        story.startAndWait(stranger);
+        assertThat(story.copies().countAt(stranger)).isZero();
     }
 
     @Test
     @DisplayName("P7: a copy that was handed over does not come back after its key was reaped")
     void aHandedOverCopyDoesNotComeBack() {
-        net.startFresh();
-        Key key = Key.utf8("only");
-        List<ReplicaNode> owners =
-                net.ring.preferenceList(key).owners().stream().map(net.nodes::get).toList();
-        ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
-        stranger.put(
-                "only",
-                net.live(20 * ReplicaClusterFixture.DAY, 30)); // from before a change of the ring
-        net.loop.runFor(20_000);
-        assertThat(stranger.cell("only")).isNull();
-        for (ReplicaNode owner : owners) {
-            assertThat(owner.hasLive("only")).isTrue();
-            owner.put("only", net.tombstone(11 * ReplicaClusterFixture.DAY));
+
+        Key key = key("only");
+        List<Integer> owners = story.preferenceList(key).subList(0, 3);
+        int stranger = story.preferenceList(key).get(3);
+        story.plant(
+                stranger,
+                key("only"),
+                story.copies().value(days(20), 30)); // from before a change of the ring
+        story.waitFor(seconds(20));
+        assertThat(story.copies().at(stranger, key("only"))).isNull();
+        for (int owner : owners) {
+            assertThat(story.copies().isLiveAt(owner, key("only"))).isTrue();
+            story.plant(owner, key("only"), story.copies().tombstone(days(11)));
         }
-        net.loop.runFor(200_000);
-        assertThat(owners).allMatch(owner -> owner.cell("only") == null);
-        stranger.kill();
-        stranger.disk.remove("kv/snapshot");
-        stranger.startAndWait();
-        net.loop.runFor(30_000);
-        assertThat(owners).allMatch(owner -> owner.cell("only") == null);
+        story.waitFor(seconds(200));
+        assertThat(owners).allMatch(owner -> story.copies().at(owner, key("only")) == null);
+        story.kill(stranger);
+        story.disk(stranger).remove("kv/snapshot");
+        story.startAndWait(stranger);
+        story.waitFor(seconds(30));
+        assertThat(owners).allMatch(owner -> story.copies().at(owner, key("only")) == null);
     }
 
     @Test
     void aNodeThatStopsDuringAHandOverEndsInOrder() {
-        net.startFresh();
+
         for (int i = 0; i < 1_000; i++) {
-            Cell cell = net.live(60_000, 30);
-            String key = "key-" + i;
-            net.nodes.values().forEach(node -> node.put(key, cell));
+            Cell cell = story.copies().value(minutes(1), 30);
+            Key key = key(i);
+            story.nodes().forEach(node -> story.plant(node, key, cell));
         }
-        ReplicaNode node = net.node(1);
-        assertThat(
-                        net.loop.runUntil(
-                                () -> node.antiEntropy.status().straysHandedOver() > 0, 10_000))
-                .isTrue();
+        int node = N1;
+        story.waitUntil(
+                () -> story.node(node).antiEntropy().status().straysHandedOver() > 0, seconds(10));
         boolean[] closed = {false};
-        node.catchUp.stop();
-        node.antiEntropy.stop();
-        node.store.close(() -> closed[0] = true);
-        net.loop.runFor(3_000);
+        story.node(node).stop(() -> closed[0] = true);
+        story.waitFor(seconds(3));
         assertThat(closed[0]).isTrue();
     }
 }

@@ -1,13 +1,21 @@
 package dev.minidynamo.store.coordinator;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.bytes;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.BatchListener.Skip;
-import dev.minidynamo.store.model.Cell;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,18 +25,17 @@ import java.util.stream.IntStream;
 /** Many requests of one client, on a simulated cluster. */
 class BatchOperationTest {
 
-    private static final OperationOptions QUORUM =
-            new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+    private static final OperationOptions QUORUM = w(2);
 
-    private final SimScript script = SimScript.withSpare(SimNodeFactory.PRODUCTION);
+    private final Story story = Story.ofNodes(3).spares(1).start();
 
     private static BatchLine store(int key, int bytes, OperationOptions options) {
-        ValueToWrite value = new ValueToWrite(new byte[bytes], Cell.DEFAULT_CONTENT_TYPE, 0);
-        return new BatchLine.Store(SimClusterSpec.key(key), value, options);
+        ValueToWrite value = bytes(bytes);
+        return new BatchLine.Store(key(key), value, options);
     }
 
     private static BatchLine read(int key) {
-        return new BatchLine.Read(SimClusterSpec.key(key), QUORUM);
+        return new BatchLine.Read(key(key), QUORUM);
     }
 
     private static List<BatchLine> stores(int count, int bytes) {
@@ -37,20 +44,20 @@ class BatchOperationTest {
 
     private BatchOutcomes begin(List<BatchLine> lines) {
         BatchOutcomes results = new BatchOutcomes();
-        script.call(0, coordinator -> coordinator.batch(lines, results));
+        story.clientOf(N1).batch(lines, results);
         return results;
     }
 
     private List<Object> run(List<BatchLine> lines) {
         BatchOutcomes results = begin(lines);
-        assertThat(script.runUntil(() -> results.ended, 20_000)).isTrue();
+        story.waitUntil(() -> results.ended, seconds(20));
         assertThat(results.lines).hasSameSizeAs(lines);
         return List.copyOf(results.lines.values());
     }
 
     @Test
     void theLinesOfAKeyTakeEffectInTheirOrder() {
-        BatchLine delete = new BatchLine.Delete(SimClusterSpec.key(0), QUORUM);
+        BatchLine delete = new BatchLine.Delete(key(0), QUORUM);
         List<Object> results =
                 run(List.of(store(0, 1, QUORUM), store(0, 2, QUORUM), read(0), delete, read(0)));
         assertThat(((ReadOutcome) results.get(2)).valueBytes()).isEqualTo(2);
@@ -59,9 +66,9 @@ class BatchOperationTest {
 
     @Test
     void afterAFailedLineOnlyTheLinesOfOtherKeysRun() {
-        script.node(1).endFor(SimNode.End.KILL, 60_000);
-        script.run(5_000);
-        OperationOptions all = new OperationOptions(3, QuorumMode.SLOPPY, 1_000);
+        story.killFor(N2, minutes(1));
+        story.waitFor(seconds(5));
+        OperationOptions all = w(3);
         List<Object> results =
                 run(List.of(store(0, 1, all), store(0, 2, QUORUM), store(1, 1, QUORUM)));
         assertThat(results.get(0)).isInstanceOf(WriteOutcome.Rejected.class);
@@ -71,17 +78,17 @@ class BatchOperationTest {
 
     @Test
     void aBatchDoesNotWaitForOneTimeoutAfterAnother() {
-        script.node(1).pause(60_000);
-        script.node(2).pause(60_000);
-        long start = script.cluster.loop.nowMillis();
+        story.pauseFor(N2, minutes(1));
+        story.pauseFor(N3, minutes(1));
+        long start = story.now();
         assertThat(run(stores(2_000, 1))).contains(Skip.OUT_OF_TIME);
-        assertThat(script.cluster.loop.nowMillis() - start).isLessThan(2_500);
+        assertThat(story.now() - start).isLessThan(2_500);
     }
 
     @Test
     void aSlowBatchEndsAfterItsTime() {
-        script.cluster.network.links().slow(0, 1, 300);
-        script.cluster.network.links().slow(0, 2, 300);
+        story.delayMessages(N1, N2, millis(300));
+        story.delayMessages(N1, N3, millis(300));
         List<Object> results = run(stores(50, 3_000));
         assertThat(results.getFirst()).isInstanceOf(WriteOutcome.Written.class);
         assertThat(results.getLast()).isEqualTo(Skip.OUT_OF_TIME);
@@ -89,11 +96,11 @@ class BatchOperationTest {
 
     @Test
     void aBatchEndsAtItsDeadlineWithTheResultsSoFar() {
-        script.cluster.network.links().slow(0, 1, 300);
-        script.cluster.network.links().slow(0, 2, 300);
+        story.delayMessages(N1, N2, millis(300));
+        story.delayMessages(N1, N3, millis(300));
         long[] deadline = new long[1];
-        script.call(0, coordinator -> deadline[0] = coordinator.versionMillis() + 1_000);
-        script.run(1);
+        story.runAt(N1, node -> deadline[0] = node.coordinator().versionMillis() + 1_000);
+        story.waitFor(millis(1));
         OperationOptions options = QUORUM.withDeadline(deadline[0]);
         List<Object> results =
                 run(IntStream.range(0, 50).mapToObj(_ -> store(0, 1, options)).toList());
@@ -108,11 +115,11 @@ class BatchOperationTest {
     /** A strict write reads first, so it gets its version a round trip after its start. */
     @Test
     void aLineIsRejectedIfTheDeadlinePassesAfterItsStart() {
-        script.cluster.network.links().slow(0, 1, 300);
-        script.cluster.network.links().slow(0, 2, 300);
-        long deadline = script.node(0).node().coordinator().versionMillis() + 100;
+        story.delayMessages(N1, N2, millis(300));
+        story.delayMessages(N1, N3, millis(300));
+        long deadline = story.node(N1).coordinator().versionMillis() + 100;
         OperationOptions strict =
-                new OperationOptions(2, QuorumMode.STRICT, 2_000).withDeadline(deadline);
+                new OperationOptions(2, STRICT, seconds(2)).withDeadline(deadline);
         assertThat(run(List.of(store(0, 1, strict))).getFirst())
                 .isInstanceOf(WriteOutcome.Rejected.class)
                 .asString()
@@ -131,11 +138,10 @@ class BatchOperationTest {
     void batchesLeaveRoomForSingleRequestsAndTakeTurns() {
         BatchOutcomes large = begin(stores(300, 1_000));
         BatchOutcomes small = begin(stores(3, 1_000));
-        assertThat(script.runUntil(() -> small.ended, 5_000)).isTrue();
-        assertThat(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY))
-                .isInstanceOf(WriteOutcome.Written.class);
+        story.waitUntil(() -> small.ended, seconds(5));
+        assertThat(story.put(N1, key(0), w(2))).isWritten();
         assertThat(large.lines).hasSizeLessThan(100);
-        assertThat(script.runUntil(() -> large.ended, 10_000)).isTrue();
+        story.waitUntil(() -> large.ended, seconds(10));
         assertThat(large.lines.values()).allMatch(WriteOutcome.Written.class::isInstance);
     }
 }

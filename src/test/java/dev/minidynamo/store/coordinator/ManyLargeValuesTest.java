@@ -1,18 +1,24 @@
 package dev.minidynamo.store.coordinator;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N4;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.bytes;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.simulation.story.PendingAnswer;
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.simulation.story.StoryTerms;
 import dev.minidynamo.store.coordinator.BatchListener.Skip;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.KeyRange;
-import dev.minidynamo.store.ports.NodeEnvironment;
-import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,41 +34,33 @@ class ManyLargeValuesTest {
 
     private static final int LARGE_BYTES = 17_000;
     private static final int MAX_IN_FLIGHT_BYTES = 32 * LARGE_BYTES;
-    private static final OperationOptions SLOPPY =
-            new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
 
     /** The keys are owned by all nodes but this one. */
-    private static final int NON_OWNER = 3;
+    private static final int NON_OWNER = N4;
 
-    private static final int OWNER = 0;
+    private static final int OWNER = N1;
 
-    private final SimScript script = SimScript.of(4, ManyLargeValuesTest::withLimitsForLargeValues);
+    /** As in production, a replica reads a quarter of what its coordinator may hold. */
+    private final Story story =
+            Story.ofNodes(4)
+                    .withoutAntiEntropy()
+                    .coordinator(_ ->
+                            CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES)
+                                    .withMaxLargeReadBytes(MAX_IN_FLIGHT_BYTES / 4))
+                    .start();
+
     private final List<Key> keys =
             IntStream.range(0, 10_000)
-                    .mapToObj(SimClusterSpec::key)
-                    .filter(key ->
-                            !SimCluster.ring(script.cluster.spec.config())
-                                    .isOwner(SimClusterSpec.id(NON_OWNER), key))
+                    .mapToObj(StoryTerms::key)
+                    .filter(key -> !story.firstRing().isOwner(id(NON_OWNER), key))
                     .limit(40)
                     .toList();
 
-    /** As in production, a replica reads a quarter of what its coordinator may hold. */
-    private static SimNodeFactory.Production withLimitsForLargeValues(
-            NodeOptions o, NodeEnvironment environment) {
-        CoordinatorOptions limits =
-                CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES)
-                        .withMaxLargeReadBytes(MAX_IN_FLIGHT_BYTES / 4);
-        return new SimNodeFactory.Production(
-                new NodeOptions(
-                        o.self(), o.cluster(), o.store(), o.hints(), o.antiEntropy(), limits),
-                environment);
-    }
-
     private void storeAll(int at, int w, int bytes) {
         for (Key key : keys) {
-            WriteOutcome[] put = script.beginPut(at, key, w, QuorumMode.SLOPPY, new byte[bytes]);
-            script.runUntil(() -> put[0] != null, 1_000);
-            assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
+            PendingAnswer<WriteOutcome> put = story.clientOf(at).put(key, bytes(bytes), w(w));
+            story.waitUntil(put::hasArrived, seconds(1));
+            assertThat(put.answer()).isWritten();
         }
     }
 
@@ -70,7 +68,7 @@ class ManyLargeValuesTest {
     private void bundleMessages(int coordinator) {
         IntStream.range(0, NON_OWNER)
                 .filter(node -> node != coordinator)
-                .forEach(node -> script.node(node).pause(5));
+                .forEach(node -> story.pauseFor(node, millis(5)));
     }
 
     /** Begins a batch that has learned to expect small values when it gets to the large ones. */
@@ -79,10 +77,10 @@ class ManyLargeValuesTest {
                 Stream.concat(
                                 IntStream.range(0, 200).mapToObj(i -> Key.utf8("missing-" + i)),
                                 keys.stream())
-                        .<BatchLine>map(key -> new BatchLine.Read(key, SLOPPY))
+                        .<BatchLine>map(key -> new BatchLine.Read(key, r(2)))
                         .toList();
         BatchOutcomes outcomes = new BatchOutcomes();
-        script.call(at, coordinator -> coordinator.batch(lines, outcomes));
+        story.clientOf(at).batch(lines, outcomes);
         return outcomes;
     }
 
@@ -91,11 +89,11 @@ class ManyLargeValuesTest {
         List<ReadOutcome> singles = new ArrayList<>();
         while (!batch.ended) {
             bundleMessages(at);
-            script.run(4);
-            script.call(at, node -> node.get(keys.getFirst(), SLOPPY, singles::add));
-            script.run(1);
+            story.waitFor(millis(4));
+            story.clientOf(at).get(keys.getFirst(), r(2), singles::add);
+            story.waitFor(millis(1));
         }
-        script.run(100);
+        story.waitFor(millis(100));
         return singles;
     }
 
@@ -109,7 +107,7 @@ class ManyLargeValuesTest {
                 .hasAtLeastOneElementOfType(ReadOutcome.Value.class)
                 .contains(Skip.ANSWER_FULL)
                 .doesNotHaveAnyElementsOfTypes(ReadOutcome.Unavailable.class);
-        assertThat(script.node(at).node().coordinator().status().modes())
+        assertThat(story.node(at).coordinator().status().modes())
                 .allMatch(mode -> mode.unavailable() == 0);
     }
 
@@ -118,15 +116,15 @@ class ManyLargeValuesTest {
         storeAll(OWNER, 3, 16_000);
         BatchOutcomes batch = beginReads(OWNER);
         long[] most = {0};
-        QuorumCoordinator coordinator = script.node(OWNER).node().coordinator();
+        QuorumCoordinator coordinator = story.node(OWNER).coordinator();
         while (!batch.ended) {
             bundleMessages(OWNER);
-            script.runUntil(
+            story.happens(
                     () -> {
                         most[0] = Math.max(most[0], coordinator.status().inFlightBytes());
                         return false;
                     },
-                    5);
+                    millis(5));
         }
         assertThat(most[0]).isLessThan(MAX_IN_FLIGHT_BYTES * 3L / 4);
         assertThat(batch.lines.values())
@@ -137,14 +135,14 @@ class ManyLargeValuesTest {
     @ValueSource(ints = {OWNER, NON_OWNER})
     void strictDeletesOfLargeValuesAreNotRejected(int at) {
         storeAll(OWNER, 3, LARGE_BYTES);
-        OperationOptions strict = new OperationOptions(2, QuorumMode.STRICT, 1_000);
+        OperationOptions strict = w(2, STRICT);
         List<BatchLine> lines =
                 keys.stream().<BatchLine>map(key -> new BatchLine.Delete(key, strict)).toList();
         BatchOutcomes batch = new BatchOutcomes();
-        script.call(at, coordinator -> coordinator.batch(lines, batch));
+        story.clientOf(at).batch(lines, batch);
         while (!batch.ended) {
             bundleMessages(at);
-            script.run(5);
+            story.waitFor(millis(5));
         }
         assertThat(batch.lines.values()).hasOnlyElementsOfType(WriteOutcome.Written.class);
     }
@@ -152,20 +150,18 @@ class ManyLargeValuesTest {
     @Test
     void aListExpectsTheLargeValuesThatOneOwnerHasMissed() {
         storeAll(OWNER, 3, 1);
-        script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
-        script.node(OWNER).endFor(SimNode.End.KILL, 4_000);
-        script.run(3_000);
-        storeAll(1, 2, LARGE_BYTES);
-        script.run(5_000);
+        story.nodes().forEach(story::pauseHints);
+        story.killFor(OWNER, seconds(4));
+        story.waitFor(seconds(3));
+        storeAll(N2, 2, LARGE_BYTES);
+        story.waitFor(seconds(5));
 
-        ListOutcome[] outcome = {null};
-        Request.ListKeys scan = new Request.ListKeys(KeyRange.ALL, false, 100);
-        script.call(OWNER, node -> node.list(scan, SLOPPY, o -> outcome[0] = o));
-        while (outcome[0] == null) {
+        PendingAnswer<ListOutcome> outcome = story.clientOf(OWNER).list(100, r(2));
+        while (!outcome.hasArrived()) {
             bundleMessages(OWNER);
-            script.run(5);
+            story.waitFor(millis(5));
         }
-        assertThat(((ListOutcome.Page) outcome[0]).entries())
+        assertThat(((ListOutcome.Page) outcome.answer()).entries())
                 .isNotEmpty()
                 .allMatch(entry -> entry.valueBytes() == LARGE_BYTES);
     }

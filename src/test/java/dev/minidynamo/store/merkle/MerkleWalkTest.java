@@ -2,13 +2,14 @@ package dev.minidynamo.store.merkle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.merkle.MerkleWalk.Differences;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
@@ -22,13 +23,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 @DisplayName("The way down two hash trees (P4)")
 class MerkleWalkTest {
 
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
-    private static final Ring RING = new ReplicaClusterFixture(0, 5, 3, 2).ring;
+    private static final Ring RING =
+            new Ring(
+                    new ClusterConfig(
+                            "test",
+                            IntStream.range(0, 5).mapToObj(SimClusterSpec::member).toList(),
+                            16,
+                            3,
+                            1,
+                            2));
 
     /** The entries of one node with its tree, without a store. */
     private static final class Side1 {

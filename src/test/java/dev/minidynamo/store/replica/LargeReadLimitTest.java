@@ -1,8 +1,15 @@
 package dev.minidynamo.store.replica;
 
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.minutes;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -11,9 +18,6 @@ import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.SimClusterListener;
-import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,13 +34,10 @@ class LargeReadLimitTest {
     private static final Key LARGE = Key.utf8("large");
     private static final Key SMALL = Key.utf8("small");
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
-    private final Node node = script.node(0).node();
+    private final Story story = Story.ofNodes(3).withoutAntiEntropy().start();
+    private final Node node = story.node(N1);
     private final Version version =
-            new Version(
-                    Version.timestampOf(node.timestampGuard().nowMillis()),
-                    SimClusterSpec.id(0),
-                    0);
+            new Version(Version.timestampOf(node.timestampGuard().nowMillis()), id(N1), 0);
     private final Replica replica =
             new Replica(
                     node.store(),
@@ -49,21 +50,20 @@ class LargeReadLimitTest {
 
     @BeforeEach
     void killTheTargetOfHints() {
-        script.cluster.setListener(new SimClusterListener() {});
-        script.node(2).endFor(SimNode.End.KILL, 60_000);
+        story.killFor(N3, minutes(1));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aValueWithoutRoomIsRefusedBeforeItIsRead(boolean asHint) {
-        write(LARGE, LARGE_BYTES, asHint ? SimClusterSpec.id(2) : null);
+        write(LARGE, LARGE_BYTES, asHint ? id(N3) : null);
         useAllMemory();
 
-        long diskOperations = script.node(0).disk().operations();
+        long diskOperations = story.disk(N1).operations();
         assertThat(read(LARGE, null)).isEqualTo(LargeReadLimit.NO_MEMORY);
-        assertThat(script.node(0).disk().operations()).isEqualTo(diskOperations);
+        assertThat(story.disk(N1).operations()).isEqualTo(diskOperations);
 
-        script.run(1);
+        story.waitFor(millis(1));
         assertThat(read(LARGE, null)).isInstanceOf(Reply.Found.class);
     }
 
@@ -98,10 +98,8 @@ class LargeReadLimitTest {
         Cell cell = new Cell.Live(version, new byte[bytes], "a/b", Cell.NEVER);
         List<Reply> replies = new ArrayList<>();
         replica.write(
-                SimClusterSpec.id(0),
-                new Request.Write(key, cell, Request.Cause.CLIENT, hintFor),
-                replies::add);
-        script.runUntil(() -> !replies.isEmpty(), 1_000);
+                id(N1), new Request.Write(key, cell, Request.Cause.CLIENT, hintFor), replies::add);
+        story.happens(() -> !replies.isEmpty(), seconds(1));
         assertThat(replies).containsExactly(new Reply.Written());
     }
 

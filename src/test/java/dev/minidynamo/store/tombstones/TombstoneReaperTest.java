@@ -1,9 +1,14 @@
 package dev.minidynamo.store.tombstones;
 
+import static dev.minidynamo.simulation.story.StoryTerms.days;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
+import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
@@ -26,143 +31,136 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class TombstoneReaperTest {
 
-    private static final Key KEY = Key.utf8("key");
-    private static final long PASSES = 200_000;
+    private static final Key KEY = key("key");
+    private static final long PASSES = seconds(200);
 
-    private final ReplicaClusterFixture net = new ReplicaClusterFixture(1, 5, 3, 2);
+    private final Story story = Story.ofNodes(5).asInProduction().start();
     private Cell tombstone;
 
     @BeforeEach
     void start() {
-        net.startFresh();
-        tombstone = net.tombstone(11 * ReplicaClusterFixture.DAY);
+
+        tombstone = story.copies().tombstone(days(11));
     }
 
     private void putOnOwners(Cell cell) {
-        net.ring
-                .preferenceList(KEY)
-                .owners()
-                .forEach(owner -> net.nodes.get(owner).put("key", cell));
-        net.loop.runFor(10);
+        story.copies().plantOnOwners(KEY, cell);
+        story.waitFor(millis(10));
     }
 
-    private ReplicaNode owner(int index) {
-        return net.nodes.get(net.ring.preferenceList(KEY).owners().get(index));
+    private int owner(int index) {
+        return story.preferenceList(KEY).get(index);
     }
 
-    private ReplicaNode nonOwner() {
-        return net.nodes.get(net.ring.preferenceList(KEY).fallbacks().getFirst());
+    private int nonOwner() {
+        return story.preferenceList(KEY).get(3);
     }
 
     private boolean isGone() {
-        return net.nodes.values().stream().allMatch(node -> node.size() == 0);
+        return story.nodes().stream().allMatch(node -> story.copies().countAt(node) == 0);
     }
 
     private String because() {
-        return owner(0).reaper.status().partitions().getFirst().because();
+        return story.node(owner(0)).reaper().status().partitions().getFirst().because();
     }
 
     @Test
     void anOldTombstoneThatAllConfirmLeavesAllOwners() {
         putOnOwners(tombstone);
-        net.loop.runFor(PASSES);
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
-        assertThat(owner(0).reaper.status().reaped()).isEqualTo(1);
+        assertThat(story.node(owner(0)).reaper().status().reaped()).isEqualTo(1);
     }
 
     @Test
     void anExpiredValueLeavesWhenItHasBeenDeadForTheGrace() {
-        long expired = net.now() - 11 * ReplicaClusterFixture.DAY;
+        long expired = story.wallMillis() - days(11);
         putOnOwners(
                 new Cell.Live(
-                        net.version(12 * ReplicaClusterFixture.DAY),
-                        new byte[9],
-                        "text/plain",
-                        expired));
-        net.loop.runFor(PASSES);
+                        story.copies().version(days(12)), new byte[9], "text/plain", expired));
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void aYoungTombstoneStaysAndSaysUntilWhen() {
-        putOnOwners(net.tombstone(9 * ReplicaClusterFixture.DAY));
-        net.loop.runFor(PASSES);
-        assertThat(owner(0).size()).isEqualTo(1);
-        assertThat(because()).startsWith("too young until 2026-");
+        putOnOwners(story.copies().tombstone(days(9)));
+        story.waitFor(PASSES);
+        assertThat(story.copies().countAt(owner(0))).isEqualTo(1);
+        assertThat(because()).startsWith("too young until 2027-");
     }
 
     @Test
     void nothingIsReapedWhileANodeIsDown() {
-        nonOwner().kill();
-        net.loop.runFor(5_000);
+        story.kill(nonOwner());
+        story.waitFor(seconds(5));
         putOnOwners(tombstone);
-        net.loop.runFor(PASSES);
-        assertThat(owner(0).size()).isEqualTo(1);
-        assertThat(because()).isEqualTo("node " + nonOwner().id + " is down");
-        nonOwner().startAndWait();
-        net.loop.runFor(PASSES);
+        story.waitFor(PASSES);
+        assertThat(story.copies().countAt(owner(0))).isEqualTo(1);
+        assertThat(because()).isEqualTo("node " + id(nonOwner()) + " is down");
+        story.startAndWait(nonOwner());
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void nothingIsReapedWhileAnOlderHintMayStillBeDelivered() {
-        nonOwner().olderHints.put(KEY, net.version(12 * ReplicaClusterFixture.DAY));
+        story.pauseHints(nonOwner());
+        story.node(nonOwner())
+                .hints()
+                .store(id(owner(2)), KEY, story.copies().value(days(12), 5), _ -> {});
         putOnOwners(tombstone);
-        net.loop.runFor(PASSES);
-        assertThat(owner(0).size()).isEqualTo(1);
-        assertThat(because()).contains("node " + nonOwner().id + " has not confirmed");
-        nonOwner().olderHints.clear();
-        net.loop.runFor(PASSES);
+        story.waitFor(PASSES);
+        assertThat(story.copies().countAt(owner(0))).isEqualTo(1);
+        assertThat(because()).contains("node " + id(nonOwner()) + " has not confirmed");
+        story.resumeHints(nonOwner());
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void nothingIsReapedWhileAnOwnerLacksTheDelete() {
-        net.nodes.values().forEach(node -> node.antiEntropy.setEnabled(false));
-        owner(0).put("key", tombstone);
-        owner(1).put("key", tombstone);
-        owner(2).put("key", net.live(12 * ReplicaClusterFixture.DAY, 5));
-        net.loop.runFor(PASSES);
-        assertThat(owner(0).size()).isEqualTo(1);
-        assertThat(because()).contains("node " + owner(2).id + " has not confirmed");
-        net.nodes.values().forEach(node -> node.antiEntropy.setEnabled(true));
-        net.loop.runFor(PASSES);
+        story.nodes().forEach(node -> story.node(node).antiEntropy().setEnabled(false));
+        story.plant(owner(0), KEY, tombstone);
+        story.plant(owner(1), KEY, tombstone);
+        story.plant(owner(2), KEY, story.copies().value(days(12), 5));
+        story.waitFor(PASSES);
+        assertThat(story.copies().countAt(owner(0))).isEqualTo(1);
+        assertThat(because()).contains("node " + id(owner(2)) + " has not confirmed");
+        story.nodes().forEach(node -> story.node(node).antiEntropy().setEnabled(true));
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void anOlderCopyOnANonOwnerDelaysTheRemovalOfATombstone() {
         putOnOwners(tombstone);
-        nonOwner().put("key", net.live(12 * ReplicaClusterFixture.DAY, 5));
-        net.loop.runFor(PASSES);
+        story.plant(nonOwner(), KEY, story.copies().value(days(12), 5));
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void aTombstoneThatComesBackAfterItsReapingIsReapedAgain() {
         putOnOwners(tombstone);
-        assertThat(net.loop.runUntil(() -> owner(0).reaper.status().reaped() == 1, PASSES))
-                .isTrue();
-        net.loop.runFor(10);
-        owner(2).put("key", tombstone);
-        net.loop.runFor(5);
+        story.waitUntil(() -> story.node(owner(0)).reaper().status().reaped() == 1, PASSES);
+        story.waitFor(millis(10));
+        story.plant(owner(2), KEY, tombstone);
+        story.waitFor(millis(5));
         assertThat(isGone()).isFalse();
-        net.loop.runFor(PASSES);
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
-        assertThat(owner(0).reaper.status().reaped()).isEqualTo(2);
+        assertThat(story.node(owner(0)).reaper().status().reaped()).isEqualTo(2);
     }
 
     @Test
     void thousandsOfTombstonesLeaveInOnePass() {
         for (int i = 0; i < 2_000; i++) {
-            String key = "key-" + i;
-            Cell cell = net.tombstone(11 * ReplicaClusterFixture.DAY);
-            net.ring
-                    .preferenceList(Key.utf8(key))
-                    .owners()
-                    .forEach(owner -> net.nodes.get(owner).put(key, cell));
+            Key key = key(i);
+            Cell cell = story.copies().tombstone(days(11));
+            story.copies().plantOnOwners(key, cell);
         }
-        net.loop.runFor(PASSES);
+        story.waitFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
@@ -191,14 +189,14 @@ class TombstoneReaperTest {
     void aLongVersionVectorIsShortenedAfterTenQuietMinutes(int entries, int minutes, int left) {
         Siblings cart = Siblings.NONE;
         for (int chain = 0; chain < entries; chain++) {
-            Version stamp = net.version(minutes * 60_000L);
+            Version stamp = story.copies().version(minutes * 60_000L);
             Version write = new Version(stamp.timestamp(), stamp.writer(), chain);
             Cell.Live value = new Cell.Live(write, new byte[9], "a/b", Cell.NEVER);
             cart = cart.including(write).adding(value);
         }
         putOnOwners(cart);
-        net.loop.runFor(PASSES);
-        assertThat(Siblings.of(owner(1).cell("key")).seen()).hasSize(left);
-        assertThat(Siblings.of(owner(1).cell("key")).values()).hasSize(1);
+        story.waitFor(PASSES);
+        assertThat(Siblings.of(story.copies().at(owner(1), KEY)).seen()).hasSize(left);
+        assertThat(Siblings.of(story.copies().at(owner(1), KEY)).values()).hasSize(1);
     }
 }

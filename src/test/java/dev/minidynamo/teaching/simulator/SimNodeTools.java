@@ -82,6 +82,11 @@ public final class SimNodeTools {
         node.pause(millis);
     }
 
+    /** Lets the current task of a node seem to take this long, as if it waited for the disk. */
+    public static void block(SimNode node, long millis) {
+        node.clock.stoodStill(-millis);
+    }
+
     /** Lets a node pose as one of an older release. */
     public static void sendNoHorizon(SimNode node) {
         node.sendsHorizon = false;
@@ -89,12 +94,6 @@ public final class SimNodeTools {
 
     public static void setSendsDeadEntryCost(SimNode node, boolean sends) {
         node.sendsDeadEntryCost = sends;
-    }
-
-    /** Restarts one node with another file. */
-    public static void restartWith(SimNode node, long members) {
-        node.cluster.files.add(node.cluster.spec.config(members));
-        node.takeNewestFile();
     }
 
     /** Whether these bytes are synced, in a file whose path begins with {@code prefix}. */

@@ -1,0 +1,90 @@
+package dev.minidynamo.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.support.SiblingSimulation;
+import dev.minidynamo.simulation.support.Simulation;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.LongConsumer;
+
+/** A simulation can only find mistakes in the handling of answers that nodes get in it. */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
+class RefusalsTest {
+
+    /** The number of seeds of each kind that every build runs. */
+    private static final long SEEDS = 15;
+
+    /** A seed of {@code sim/seeds.txt} with reasons that few other seeds have. */
+    private static final long RARE = PlanGenerator.SPEEDS + 50;
+
+    /** Has its place in the messages, but no version gives it. */
+    private static final Set<Reason> UNUSED = EnumSet.of(Reason.STORAGE_FAILED);
+
+    private final Set<Reason> missing =
+            Collections.synchronizedSet(EnumSet.complementOf(EnumSet.copyOf(UNUSED)));
+
+    /** Builds nodes as in production, and notes why other nodes refuse their requests. */
+    private NodeAssembly listening(NodeOptions options, NodeEnvironment p) {
+        return new SimNodeFactory.Production(
+                options,
+                p.withRemote((to, request, priority, timeoutMillis, onReply) ->
+                        p.remote()
+                                .send(
+                                        to,
+                                        request,
+                                        priority,
+                                        timeoutMillis,
+                                        reply -> {
+                                            note(reply);
+                                            onReply.accept(reply);
+                                        })));
+    }
+
+    private void note(Reply reply) {
+        if (reply instanceof Reply.Refused(Reason reason, String _)) {
+            missing.remove(reason);
+        }
+    }
+
+    @Test
+    void nodesGetEveryReasonForARefusalInTheSeedsThatAlwaysRun() {
+        simulate(RARE);
+        run(seed -> simulate(PlanGenerator.SPEEDS + seed));
+        run(seed ->
+                SiblingSimulation.run(
+                        SiblingSimulationTest.scenario(seed), this::listening, false));
+        run(this::simulate);
+        run(seed -> simulate(PlanGenerator.MEMBERS + seed));
+        assertThat(missing)
+                .as("reasons that no seed gives, of " + Arrays.toString(Reason.values()))
+                .isEmpty();
+    }
+
+    /** Runs seeds until nodes have got all reasons. */
+    private void run(LongConsumer simulation) {
+        for (long seed = 1; seed <= SEEDS && !missing.isEmpty(); seed++) {
+            simulation.accept(seed);
+        }
+    }
+
+    private void simulate(long seed) {
+        Simulation.run(PlanGenerator.of(seed), this::listening, false);
+    }
+}

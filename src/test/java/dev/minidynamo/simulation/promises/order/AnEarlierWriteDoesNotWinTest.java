@@ -1,0 +1,154 @@
+package dev.minidynamo.simulation.promises.order;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.bytes;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.text;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.QuorumMode.SLOPPY;
+import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.PendingAnswer;
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.simulation.story.StoryClient;
+import dev.minidynamo.store.coordinator.BatchLine;
+import dev.minidynamo.store.coordinator.BatchListener;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.SimBulkClient;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * P6. A write that its client has given up at the paused n1, or that is still under way, loses to
+ * later ones.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class AnEarlierWriteDoesNotWinTest {
+
+    private static final Key KEY = key(0);
+    private static final ValueToWrite ABANDONED = text("abandoned");
+
+    /** Outlasts the pauses, so that only the deadline can end a write. */
+    private static final long TIMEOUT_MILLIS = 30_000;
+
+    private final Story story = Story.ofNodes(3).start();
+
+    enum Write {
+        PUT,
+        DELETE,
+        BATCH;
+
+        void send(StoryClient client, OperationOptions options) {
+            switch (this) {
+                case PUT -> client.put(KEY, ABANDONED, options);
+                case DELETE -> client.delete(KEY, options);
+                case BATCH ->
+                        client.batch(
+                                List.of(new BatchLine.Store(KEY, ABANDONED, options)),
+                                new BatchListener() {});
+            }
+        }
+    }
+
+    private OperationOptions withDeadline(QuorumMode mode) {
+        long now = story.node(N1).coordinator().versionMillis();
+        return new OperationOptions(2, mode, TIMEOUT_MILLIS)
+                .withDeadline(now + SimBulkClient.DEADLINE_MILLIS);
+    }
+
+    /** Gives up, writes through n2, and resumes n1; returns whether this write is read then. */
+    private boolean laterWriteWins() {
+        story.waitFor(SimBulkClient.GIVE_UP_MILLIS);
+        story.put(N2, KEY, "later", w(2));
+        story.resume(N1);
+        story.waitFor(seconds(5));
+        return story.get(N3, KEY, r(3)) instanceof ReadOutcome.Value found
+                && new String(found.cell().value(), StandardCharsets.UTF_8).equals("later");
+    }
+
+    private void sendToPausedNode(Write write, OperationOptions options) {
+        story.pauseFor(N1, TIMEOUT_MILLIS);
+        write.send(story.clientOf(N1), options);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWriteThatHasWaitedAtAPausedNodeDoesNotWin(Write write) {
+        sendToPausedNode(write, withDeadline(SLOPPY));
+        assertThat(laterWriteWins()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWriteWhoseNodeIsPausedBetweenItsArrivalAndItsVersionDoesNotWin(Write write) {
+        OperationOptions options = withDeadline(STRICT);
+        story.delayMessages(N2, N1, millis(100));
+        story.delayMessages(N3, N1, millis(100));
+        write.send(story.clientOf(N1), options);
+        story.waitFor(millis(50));
+        story.pauseFor(N1, TIMEOUT_MILLIS);
+        assertThat(laterWriteWins()).isTrue();
+    }
+
+    @Test
+    void withoutADeadlineItWins() {
+        sendToPausedNode(Write.PUT, new OperationOptions(2, SLOPPY, TIMEOUT_MILLIS));
+        assertThat(laterWriteWins()).isFalse();
+    }
+
+    /** The write gets the last version that its deadline allows, and only n1 stores it in time. */
+    @ParameterizedTest
+    @CsvSource({"500, true", "600, false"})
+    void theClockOfTheNextNodeMayBeBehindByTheAllowedDrift(long behindMillis, boolean laterWins) {
+        story.moveClock(N2, -behindMillis);
+        OperationOptions options = withDeadline(SLOPPY);
+        story.after(
+                SimBulkClient.DEADLINE_MILLIS - 1,
+                () -> {
+                    story.cut(N1, N2);
+                    story.cut(N1, N3);
+                    Write.PUT.send(story.clientOf(N1), options);
+                });
+        story.after(SimBulkClient.GIVE_UP_MILLIS + 1_000, story::healNetwork);
+        assertThat(laterWriteWins()).isEqualTo(laterWins);
+    }
+
+    @Test
+    @DisplayName("P6: a value that was read, and then deleted, does not come back")
+    void aWriteThatOthersHaveSeenStaysBehindWhatCameAfterIt() {
+        Key key = key(0);
+        story.delayMessages(N3, N2, millis(300));
+        PendingAnswer<WriteOutcome> put = story.clientOf(N3).put(key, bytes(20), w(3, STRICT));
+        story.waitFor(millis(100));
+        assertThat(story.get(N1, key, r(2, STRICT))).isFound();
+        assertThat(story.delete(N1, key, w(3))).isWritten();
+        assertThat(put.answer()).isNull();
+        story.waitFor(seconds(1));
+        assertThat(put.answer()).isWritten();
+        for (int node = 0; node < 3; node++) {
+            assertThat(story.get(node, key, r(2, STRICT))).isMissing();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.minidynamo.simulation.promises.outcomes;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/** A node says truly why it refuses a strict write, and for which node it waits. */
+class RefusalsGiveTheTrueReasonTest {
+    private final Story story = Story.ofNodes(3).start();
+
+    private String whyRefused() {
+        WriteOutcome outcome = story.put(N1, key(0), w(2, STRICT));
+        return ((WriteOutcome.Rejected) outcome).why();
+    }
+
+    @Test
+    void replicasAreFirstSilentAndThenOutOfReach() {
+        story.cut(N1, N2);
+        story.cut(N1, N3);
+        assertThat(whyRefused()).isEqualTo("too few of the key's replicas answered in time");
+
+        story.waitFor(seconds(3));
+        assertThat(whyRefused()).isEqualTo("too few of the key's replicas can be reached");
+    }
+
+    @Test
+    void aNodeWithoutDataMayNotAnswerAndNamesTheNodeThatItNeeds() {
+        story.killFor(N2, millis(100));
+        story.loseDisk(N2);
+        story.killFor(N3, seconds(10));
+        story.waitFor(seconds(5));
+
+        assertThat(whyRefused()).isEqualTo("too few of the key's replicas may answer yet");
+        assertThat(waitsFor(N2)).containsExactly(id(N3));
+        assertThat(waitsFor(N1)).isEmpty();
+
+        story.waitUntil(() -> story.isSettled(N1, N2, N3), seconds(20));
+        assertThat(waitsFor(N2)).isEmpty();
+    }
+
+    private List<NodeId> waitsFor(int node) {
+        return story.node(node).antiEntropy().status().waitsFor();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.minidynamo.simulation.promises.strict;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.millis;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Strict requests while some nodes still run the released version, which speaks the same messages
+ * but stamps a strict write by its own clock, and again if something newer was there.
+ */
+class OlderNodesKeepStrictReadsFreshTest {
+
+    private static final int QUORUM = 2;
+    private static final Key KEY = key(0);
+
+    /** Where no node is a fallback, one of its rounds is what a sloppy write is today. */
+    private static WriteOutcome releasedPut(Story story, int at) {
+        WriteOutcome first = story.put(at, KEY, w(QUORUM));
+        boolean superseded =
+                first.replicas().stream().anyMatch(answer -> answer.answer() == Kind.SUPERSEDED);
+        return superseded ? story.put(at, KEY, w(QUORUM)) : first;
+    }
+
+    @Test
+    @DisplayName("P5: a strict read finds the last write, whichever version wrote it")
+    void aStrictReadFindsTheLastWriteOfEitherVersion() {
+        Story story = Story.ofNodes(3).r(QUORUM).w(QUORUM).withoutAntiEntropy().start();
+        story.moveClock(N1, -millis(200));
+        story.moveClock(N2, millis(200));
+        for (int i = 0; i < 60; i++) {
+            int writer = i % 3;
+            int reader = (i + 1 + i / 3 % 2) % 3;
+            int missed = (i + 2) % 3;
+            story.cut(writer, missed);
+            WriteOutcome outcome =
+                    i / 3 % 2 == 0
+                            ? releasedPut(story, writer)
+                            : story.put(writer, KEY, w(QUORUM, STRICT));
+            story.reconnect(writer, missed);
+            assertThat(outcome).isWritten();
+            Version written = ((WriteOutcome.Written) outcome).version();
+            assertThat(story.get(reader, KEY, r(QUORUM, STRICT)))
+                    .isInstanceOfSatisfying(
+                            ReadOutcome.Value.class,
+                            value -> assertThat(value.cell().version()).isEqualTo(written));
+        }
+    }
+}
