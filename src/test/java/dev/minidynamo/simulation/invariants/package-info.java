@@ -33,6 +33,8 @@
  *   <li>P15, lists have what reads find: {@link ListChecker}.
  * </ul>
  *
+ * <p>{@link StoryMonitor} applies the rules to a story instead of a plan.
+ *
  * <p>Keys that keep siblings have no order of all writes. For them, S1 to S5 ({@link
  * SiblingHistoryChecker}, {@link SiblingBoundsChecker}) replace all rules except I3 and I11.
  *
