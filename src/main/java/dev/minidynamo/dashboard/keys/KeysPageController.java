@@ -65,6 +65,7 @@ class KeysPageController {
     private static final int MAX_NAME_CHARACTERS = 50;
 
     private final KeysService keys;
+    private final KeyEditorService editor;
     private final KeyListService lists;
     private final FolderDeletion folders;
     private final Uploads uploads;
@@ -73,12 +74,14 @@ class KeysPageController {
 
     KeysPageController(
             KeysService keys,
+            KeyEditorService editor,
             KeyListService lists,
             FolderDeletion folders,
             Uploads uploads,
             KeyJobs jobs,
             KeysPageFrame frame) {
         this.keys = keys;
+        this.editor = editor;
         this.lists = lists;
         this.folders = folders;
         this.uploads = uploads;
@@ -101,7 +104,7 @@ class KeysPageController {
             return page(address, null).addObject("form", ValueForm.ofNewKey(address.typedPrefix()));
         }
         try {
-            StoredKey stored = keys.read(key);
+            StoredKey stored = editor.read(key);
             return page(address, stored).addObject("form", ValueForm.of(stored, address.version()));
         } catch (KeysException e) {
             return page(address, null).addObject("notice", new Notice(false, e.sentence()));
@@ -160,7 +163,7 @@ class KeysPageController {
                 kept = uploads.get(keptFile);
                 upload = kept.body();
             }
-            stored = keys.read(address.key() == null ? newKey(form.name()) : address.key());
+            stored = editor.read(address.key() == null ? newKey(form.name()) : address.key());
             result =
                     address.view() == KeysAddress.View.DELETE
                             ? delete(address, stored, form)
@@ -216,7 +219,7 @@ class KeysPageController {
                         opened.toString(), true, "Nothing has changed, so nothing was written.");
             }
         }
-        UnreadWrite elsewhere = keys.unreadWrite(stored);
+        UnreadWrite elsewhere = editor.unreadWrite(stored);
         if (hasNews(stored, elsewhere, form)) {
             return conflict(opened, stored, form, elsewhere);
         }
@@ -235,20 +238,20 @@ class KeysPageController {
                                     ? " If you save it anyway, it keeps its indentation."
                                     : ""));
         }
-        keys.write(stored, value);
+        editor.write(stored, value);
         return frame.done(opened.toString(), true, "Saved.");
     }
 
     private ModelAndView delete(KeysAddress address, StoredKey stored, ValueForm form) {
         String key = stored.key().visible();
-        UnreadWrite elsewhere = keys.unreadWrite(stored);
+        UnreadWrite elsewhere = editor.unreadWrite(stored);
         if (stored.values().isEmpty() && elsewhere == null) {
             return frame.done(address.closed().toString(), true, key + " had no value any more.");
         }
         if (hasNews(stored, elsewhere, form)) {
             return conflict(address, stored, form, elsewhere);
         }
-        keys.delete(stored);
+        editor.delete(stored);
         return frame.done(address.closed().toString(), true, "Deleted " + key + ".");
     }
 
@@ -338,7 +341,7 @@ class KeysPageController {
 
     private ModelAndView withCopies(
             ModelAndView page, @Nullable EncodedKey key, @Nullable String seen) {
-        return page.addObject("copies", key == null ? null : keys.copies(key, seen));
+        return page.addObject("copies", key == null ? null : editor.copies(key, seen));
     }
 
     /** Sends a value as a file. Its own type is left out, so that no browser shows or runs it. */
@@ -352,7 +355,7 @@ class KeysPageController {
         StoredValue value;
         try {
             value =
-                    keys.read(key)
+                    editor.read(key)
                             .value(address.version())
                             .orElseThrow(() ->
                                     new KeysException(

@@ -1,16 +1,12 @@
 package dev.minidynamo.dashboard.keys;
 
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
-import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
-import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
-import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyPage;
-import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
@@ -23,11 +19,9 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
-import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.KeyFolderQuery;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 import tools.jackson.databind.JsonNode;
@@ -36,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -58,14 +51,12 @@ public class KeysService {
     private static final int MAX_PATIENT_ATTEMPTS = 5;
 
     /** Longer than a node's own timeout, so that the page shows the node's answer. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
     /** Short, because the page can do without the copies of a node. */
     private static final Duration COPIES_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int INSUFFICIENT_STORAGE = 507;
-
-    private record MultipleChoices(List<SiblingValue> values) {}
 
     static final String BELOW_QUORUM =
             "Too few nodes answered for the usual read, so this may be old or incomplete.";
@@ -94,92 +85,6 @@ public class KeysService {
         }
         return KeyListing.of(
                 folders, parse(answer, KeyPage.class), belowQuorum ? BELOW_QUORUM : caveat);
-    }
-
-    /** Reads a key without repairing it. */
-    public StoredKey read(EncodedKey key) {
-        KeyLine get = KeyLine.get(key.bytes());
-        KeyQuery query = KeyQuery.NONE.withoutRepair();
-        ServerAnswer answer = ask(nodes -> nodes.send(get, query));
-        String caveat = "";
-        if (answer.status() == HTTP_UNAVAILABLE) {
-            answer = ask(nodes -> nodes.send(get, query.r("1")));
-            caveat = BELOW_QUORUM;
-        }
-        String node = answer.server().name();
-        if (answer.inOlderForm()) {
-            caveat =
-                    (node + " read this with an older version, which repairs copies. " + caveat)
-                            .strip();
-        }
-        List<StoredValue> values =
-                switch (answer.status()) {
-                    case HTTP_OK -> List.of(StoredValue.of(answer.http()));
-                    case HTTP_MULT_CHOICE ->
-                            parse(answer, MultipleChoices.class).values.stream()
-                                    .map(StoredValue::of)
-                                    .toList();
-                    case HTTP_NOT_FOUND -> List.of();
-                    default -> throw failure(answer);
-                };
-        return new StoredKey(key, node, values, answer.context(), caveat);
-    }
-
-    /** Replaces the values of a read. */
-    public void write(StoredKey read, EditedValue value) {
-        ValueToWrite stored =
-                new ValueToWrite(value.bytes(), value.type(), 0, value.expiresAtMillis());
-        change(read, KeyLine.put(read.key().bytes(), stored));
-    }
-
-    /** Deletes the values of a read. */
-    public void delete(StoredKey read) {
-        change(read, KeyLine.delete(read.key().bytes()));
-    }
-
-    private void change(StoredKey read, KeyLine write) {
-        String id = read.node();
-        NodeSnapshot node =
-                poller.snapshot()
-                        .node(id)
-                        .orElseThrow(() -> new KeysException(id + " has left the cluster."));
-        ServerAnswer answer;
-        try {
-            answer =
-                    KeyClient.ofNode(http, node.server(), REQUEST_TIMEOUT)
-                            .send(write.replacing(read.context()), KeyQuery.NONE);
-        } catch (ClientException noAnswer) {
-            throw new KeysException(id + " did not answer. The change may still take effect.");
-        }
-        if (!answer.http().ok()) {
-            throw failure(answer);
-        }
-    }
-
-    /**
-     * Asks each node that answers what it has of a key.
-     *
-     * @param shown the {@link StoredKey#versions} that the page shows; null if it could not read
-     *     them
-     */
-    public List<NodeCopy> copies(EncodedKey key, @Nullable String shown) {
-        ClusterSnapshot snapshot = poller.snapshot();
-        return NodeCopy.all(snapshot, compare(key, snapshot), shown);
-    }
-
-    /**
-     * Returns the write that a change would replace although the read has not returned it, or null.
-     * A cart has none, because it keeps the values that its writer has not seen.
-     */
-    public @Nullable UnreadWrite unreadWrite(StoredKey read) {
-        ClusterSnapshot snapshot = poller.snapshot();
-        return snapshot.ring().keepsSiblings(read.key().key())
-                ? null
-                : UnreadWrite.of(compare(read.key(), snapshot), read);
-    }
-
-    private KeyCopyComparison compare(EncodedKey key, ClusterSnapshot snapshot) {
-        return Objects.requireNonNull(compare(List.of(key.key()), snapshot).get(key.key()));
     }
 
     /** Asks each node that answers for its own copies of some keys, which repairs none of them. */
@@ -235,7 +140,7 @@ public class KeysService {
                 maxAttempts);
     }
 
-    private ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
+    ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
         try {
             return request.apply(client(1));
         } catch (ClientException noAnswer) {
@@ -245,7 +150,7 @@ public class KeysService {
         }
     }
 
-    private static <T> T parse(ServerAnswer answer, Class<T> type) {
+    static <T> T parse(ServerAnswer answer, Class<T> type) {
         T body = answer.http().as(type);
         if (body == null) {
             throw failure(answer);
@@ -254,7 +159,7 @@ public class KeysService {
     }
 
     /** Says what a refusal means for the user, and then what the node has said. */
-    private static KeysException failure(ServerAnswer answer) {
+    static KeysException failure(ServerAnswer answer) {
         JsonNode problem = answer.http().as(JsonNode.class);
         boolean open =
                 problem != null && problem.path("outcome").asString("").equals("indeterminate");
