@@ -29,7 +29,7 @@ public record KeyCount(
         Map<String, Share> shares,
         Map<String, Missed> missed) {
 
-    KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
+    public KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
         this(tally, certain, true, shares, Map.of());
     }
 

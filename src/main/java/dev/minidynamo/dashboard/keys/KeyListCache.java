@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Keeps the last count of each list that is open in a browser, and decides when the nodes count it
  * again: only after a change, and only as often as they can afford.
  */
-final class KeyListCache {
+public final class KeyListCache {
 
     /** Bounds the memory. The list that was requested least recently makes room. */
     static final int MAX_LISTS = 100;
@@ -39,7 +39,7 @@ final class KeyListCache {
      * @param state the state before the count
      * @param provisional whether another count may differ even in the same state
      */
-    record Count(KeyListing listing, long atMillis, State state, boolean provisional) {}
+    public record Count(KeyListing listing, long atMillis, State state, boolean provisional) {}
 
     /**
      * What the nodes report without counting. While it is the same, so is every list.

@@ -64,13 +64,13 @@ public class KeyListService {
     }
 
     /** Like {@link #count}, but returns the last count unless a new one is due. */
-    Count sharedCount(KeysAddress address, ClusterSnapshot snapshot) {
+    public Count sharedCount(KeysAddress address, ClusterSnapshot snapshot) {
         Count last = cache.reuse(address.folderQuery(), KeyListCache.State.of(snapshot));
         return last == null ? count(address, snapshot) : last;
     }
 
     /** Like {@link #list}, with the time of the count. */
-    Count count(KeysAddress address, ClusterSnapshot snapshot) {
+    public Count count(KeysAddress address, ClusterSnapshot snapshot) {
         KeyFolderQuery query = address.folderQuery();
         try {
             Count count = count(query, address.cursor(), snapshot);

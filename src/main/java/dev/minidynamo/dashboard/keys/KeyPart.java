@@ -38,7 +38,7 @@ public record KeyPart(String label, EncodedKey prefix) {
     }
 
     /** Returns a key without its last part. */
-    static String parentOf(String key) {
+    public static String parentOf(String key) {
         String[] parts = AFTER_SEPARATOR.split(key, 0);
         return key.substring(0, key.length() - parts[parts.length - 1].length());
     }

@@ -103,7 +103,7 @@ public record KeysAddress(
     }
 
     /** Converts a key or prefix that has one character for each byte. */
-    static EncodedKey ofBytes(String bytes) {
+    public static EncodedKey ofBytes(String bytes) {
         if (bytes.length() > Key.MAX_BYTES) {
             throw new IllegalArgumentException("A key or a prefix has at most 1,024 bytes.");
         }
@@ -160,7 +160,7 @@ public record KeysAddress(
     }
 
     /** Whether the open key belongs to a page after this one, which has this listing. */
-    boolean hasKeyOnLaterPage(KeyListing listing) {
+    public boolean hasKeyOnLaterPage(KeyListing listing) {
         if (key == null || listing.next() == null) {
             return false;
         }
@@ -176,7 +176,7 @@ public record KeysAddress(
      * Returns this address with a page that begins at the open key. Its cursor is a name just
      * before the key, such as {@code CG\xff} for {@code CH}.
      */
-    KeysAddress atKey() {
+    public KeysAddress atKey() {
         String name = bytesOf(Objects.requireNonNull(key));
         String before = name.substring(0, name.length() - 1);
         int last = name.charAt(name.length() - 1) - 1;

@@ -51,14 +51,14 @@ public class KeysService {
     private static final int MAX_PATIENT_ATTEMPTS = 5;
 
     /** Longer than a node's own timeout, so that the page shows the node's answer. */
-    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
     /** Short, because the page can do without the copies of a node. */
     private static final Duration COPIES_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int INSUFFICIENT_STORAGE = 507;
 
-    static final String BELOW_QUORUM =
+    public static final String BELOW_QUORUM =
             "Too few nodes answered for the usual read, so this may be old or incomplete.";
 
     private final ClusterPoller poller;
@@ -88,7 +88,7 @@ public class KeysService {
     }
 
     /** Asks each node that answers for its own copies of some keys, which repairs none of them. */
-    Map<Key, KeyCopyComparison> compare(List<Key> keys, ClusterSnapshot snapshot) {
+    public Map<Key, KeyCopyComparison> compare(List<Key> keys, ClusterSnapshot snapshot) {
         if (keys.isEmpty()) {
             return Map.of();
         }
@@ -128,7 +128,7 @@ public class KeysService {
     }
 
     /** Returns a client for long work. */
-    KeyClient patientClient() {
+    public KeyClient patientClient() {
         return client(MAX_PATIENT_ATTEMPTS);
     }
 
@@ -140,7 +140,7 @@ public class KeysService {
                 maxAttempts);
     }
 
-    ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
+    public ServerAnswer ask(Function<KeyClient, ServerAnswer> request) {
         try {
             return request.apply(client(1));
         } catch (ClientException noAnswer) {
@@ -150,7 +150,7 @@ public class KeysService {
         }
     }
 
-    static <T> T parse(ServerAnswer answer, Class<T> type) {
+    public static <T> T parse(ServerAnswer answer, Class<T> type) {
         T body = answer.http().as(type);
         if (body == null) {
             throw failure(answer);
@@ -159,7 +159,7 @@ public class KeysService {
     }
 
     /** Says what a refusal means for the user, and then what the node has said. */
-    static KeysException failure(ServerAnswer answer) {
+    public static KeysException failure(ServerAnswer answer) {
         JsonNode problem = answer.http().as(JsonNode.class);
         boolean open =
                 problem != null && problem.path("outcome").asString("").equals("indeterminate");
@@ -184,7 +184,7 @@ public class KeysService {
     }
 
     /** Says why work on many keys has failed and what to do, and then what the client has said. */
-    KeysException explain(ClientException failure) {
+    public KeysException explain(ClientException failure) {
         ClusterSnapshot snapshot = poller.snapshot();
         String meaning =
                 snapshot.availability().spareForLists() < 0

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.client.ClientException;
@@ -6,6 +6,11 @@ import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.keys.KeyCount;
+import dev.minidynamo.dashboard.keys.KeyListing;
+import dev.minidynamo.dashboard.keys.KeyPart;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysService;
 import dev.minidynamo.store.storage.KeyFolderPage;
 
 import org.springframework.stereotype.Service;
@@ -28,7 +33,7 @@ public class FolderDeletion {
 
     /**
      * Returns the keys about which the user is asked: those that the list has counted. Throws a
-     * {@link KeysException} if they cannot be counted.
+     * {@code KeysException} if they cannot be counted.
      */
     public KeyCount count(EncodedKey prefix, KeyListing listing) {
         if (listing.total() != null) {
@@ -47,7 +52,7 @@ public class FolderDeletion {
         }
     }
 
-    /** Starts to delete the keys that were counted; throws a {@link KeysException} if it cannot. */
+    /** Starts to delete the keys that were counted; throws a {@code KeysException} if it cannot. */
     public KeyJob start(String id, KeysAddress address, KeyDeletion.Count counted) {
         EncodedKey prefix = address.prefix();
         EncodedKey parent =

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.client.files.ImportOption;
@@ -31,7 +31,7 @@ public record ImportForm(
     /**
      * Reads the fields of a request. An empty one is found out from the file, except the prefix.
      */
-    static ImportForm parse(MultiValueMap<String, String> fields) {
+    public static ImportForm parse(MultiValueMap<String, String> fields) {
         ImportOptions options = ImportOptions.NONE;
         for (ImportOption option : ImportOption.values()) {
             options =
@@ -64,7 +64,7 @@ public record ImportForm(
     }
 
     /** Returns the first choices for another file, which keep only the prefix. */
-    ImportForm ofFile(String id) {
+    public ImportForm ofFile(String id) {
         return new ImportForm(
                 id,
                 prefix() == null

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.editor;
 
 import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;

@@ -1,4 +1,6 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
+
+import dev.minidynamo.dashboard.keys.KeysAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,12 +82,12 @@ public final class KeyJob {
     }
 
     /** Takes the result off the list of keys; does nothing while the job runs. */
-    void dismiss() {
+    public void dismiss() {
         dismissed = result != null;
     }
 
     /** Records that a page shows the job as it is now. */
-    void markSeen() {
+    public void markSeen() {
         Result shown = result;
         successSeen = shown != null && shown.good;
     }

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.InvalidInputException;
@@ -16,7 +16,10 @@ import dev.minidynamo.client.files.ImportOptions;
 import dev.minidynamo.client.files.ImportQuestion;
 import dev.minidynamo.client.files.ImportTrials;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.keys.Uploads.Upload;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.KeysService;
+import dev.minidynamo.dashboard.keys.jobs.Uploads.Upload;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -149,7 +152,7 @@ public class PageImport {
         this.jobs = jobs;
     }
 
-    Preview preview(Upload upload, ImportForm given) {
+    public Preview preview(Upload upload, ImportForm given) {
         return preview(upload, given, PREVIEW_PATIENCE);
     }
 
@@ -259,7 +262,7 @@ public class PageImport {
      * @param shown the {@link ImportForm#reading} of the preview that the user has seen
      * @param shownPrefix its prefix
      */
-    KeyJob start(String id, ImportForm given, String shown, String shownPrefix) {
+    public KeyJob start(String id, ImportForm given, String shown, String shownPrefix) {
         KeyJob started = jobs.find(id);
         if (started != null) {
             return started;
@@ -294,7 +297,7 @@ public class PageImport {
     }
 
     /** Starts to import the {@link SampleTable}, which needs no check. */
-    void startSample(String id, KeysAddress folder) {
+    public void startSample(String id, KeysAddress folder) {
         ImportOptions options =
                 ImportOptions.NONE
                         .with(ImportOption.KEY, SampleTable.KEY_COLUMN)

@@ -1,6 +1,14 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.keys.KeyCount;
+import dev.minidynamo.dashboard.keys.KeyListService;
+import dev.minidynamo.dashboard.keys.KeyListing;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.jobs.KeyJobs;
+import dev.minidynamo.dashboard.keys.jobs.PageImport;
+import dev.minidynamo.dashboard.keys.jobs.SampleTable;
 
 import jakarta.servlet.http.HttpServletRequest;
 

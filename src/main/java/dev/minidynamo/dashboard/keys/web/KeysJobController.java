@@ -1,9 +1,18 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.dashboard.control.Notice;
-import dev.minidynamo.dashboard.keys.Uploads.Upload;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.jobs.FolderDeletion;
+import dev.minidynamo.dashboard.keys.jobs.ImportForm;
+import dev.minidynamo.dashboard.keys.jobs.KeyJob;
+import dev.minidynamo.dashboard.keys.jobs.KeyJobs;
+import dev.minidynamo.dashboard.keys.jobs.PageImport;
+import dev.minidynamo.dashboard.keys.jobs.SampleTable;
+import dev.minidynamo.dashboard.keys.jobs.Uploads;
+import dev.minidynamo.dashboard.keys.jobs.Uploads.Upload;
 
 import jakarta.servlet.http.Part;
 

@@ -1,10 +1,11 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.keys.KeysException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -89,7 +90,7 @@ public class Uploads {
          * Remembers the folder in which the user has chosen the file: the prefix of its first
          * preview.
          */
-        synchronized void noteFolder(@Nullable String prefix) {
+        public synchronized void noteFolder(@Nullable String prefix) {
             if (folder == null) {
                 folder = Objects.requireNonNullElse(prefix, "");
             }

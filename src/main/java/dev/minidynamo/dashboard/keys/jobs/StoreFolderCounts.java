@@ -1,4 +1,10 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
+
+import dev.minidynamo.dashboard.keys.KeyCount;
+import dev.minidynamo.dashboard.keys.KeyListService;
+import dev.minidynamo.dashboard.keys.KeyListing;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
 
 import org.springframework.stereotype.Component;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.editor;
 
 import static java.util.Objects.requireNonNullElse;
 

@@ -1,4 +1,7 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
+
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -32,12 +35,12 @@ public class KeyJobs {
     }
 
     /** Returns the jobs that run, and those whose results no user has dismissed. */
-    synchronized List<KeyJob> shown() {
+    public synchronized List<KeyJob> shown() {
         return jobs.values().stream().filter(job -> !job.dismissed()).toList();
     }
 
     /** Dismisses the successes that a page has shown, so that only failures and news stay. */
-    synchronized void dismissSeen() {
+    public synchronized void dismissSeen() {
         jobs.values().stream().filter(KeyJob::successSeen).forEach(KeyJob::dismiss);
     }
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.editor;
 
 import static java.net.HttpURLConnection.HTTP_MULT_CHOICE;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
@@ -17,6 +17,8 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.KeysService;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyLine;

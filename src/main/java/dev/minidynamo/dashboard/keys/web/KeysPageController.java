@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.JsonLineWriter;
@@ -9,7 +9,24 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
-import dev.minidynamo.dashboard.keys.Uploads.Upload;
+import dev.minidynamo.dashboard.keys.KeyListService;
+import dev.minidynamo.dashboard.keys.KeyListing;
+import dev.minidynamo.dashboard.keys.KeyPart;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.KeysService;
+import dev.minidynamo.dashboard.keys.editor.EditedValue;
+import dev.minidynamo.dashboard.keys.editor.KeyEditorService;
+import dev.minidynamo.dashboard.keys.editor.StoredKey;
+import dev.minidynamo.dashboard.keys.editor.StoredValue;
+import dev.minidynamo.dashboard.keys.editor.TextMapping;
+import dev.minidynamo.dashboard.keys.editor.UnreadWrite;
+import dev.minidynamo.dashboard.keys.editor.ValueForm;
+import dev.minidynamo.dashboard.keys.jobs.FolderDeletion;
+import dev.minidynamo.dashboard.keys.jobs.KeyJob;
+import dev.minidynamo.dashboard.keys.jobs.KeyJobs;
+import dev.minidynamo.dashboard.keys.jobs.Uploads;
+import dev.minidynamo.dashboard.keys.jobs.Uploads.Upload;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.store.model.Key;
 

@@ -1,10 +1,11 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.control.Notice;
+import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.server.config.Settings;

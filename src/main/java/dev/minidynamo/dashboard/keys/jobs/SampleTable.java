@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.store.model.NumberPadding;
@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A generated table for visitors without a file, large enough to watch a node catch up. */
-final class SampleTable {
+public final class SampleTable {
 
-    static final String NAME = "customer.csv";
+    public static final String NAME = "customer.csv";
     static final String JOB_TITLE = "Import " + NAME;
-    static final String PREFIX = "customer/";
+    public static final String PREFIX = "customer/";
     static final String KEY_COLUMN = "id";
-    static final int ROWS = 100_000;
+    public static final int ROWS = 100_000;
 
     private static final List<String> CITIES =
             List.of("Bern", "Cork", "Graz", "Lyon", "Malmö", "Porto", "Turku");
@@ -22,7 +22,7 @@ final class SampleTable {
     private SampleTable() {}
 
     /** Returns the same table each time. */
-    static NodeClient.Body generate() {
+    public static NodeClient.Body generate() {
         SplittableRandom random = new SplittableRandom(0);
         StringBuilder table = new StringBuilder("id,city,plan,orders\n");
         for (int id = 1; id <= ROWS; id++) {

@@ -1,8 +1,9 @@
-package dev.minidynamo.dashboard.keys;
+package dev.minidynamo.dashboard.keys.editor;
 
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.store.model.Cell;
 
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,5 @@
+/** The controllers of the page Keys. */
+@NullMarked
+package dev.minidynamo.dashboard.keys.web;
+
+import org.jspecify.annotations.NullMarked;
