@@ -86,18 +86,17 @@ public final class EventTimeline {
         }
     }
 
-    /** Adds an event about an action of a user. */
+    /** Adds an event about an action of a user, or counts it if the newest event is the same. */
     public void add(String node, String category, String kind, String text) {
-        change(() ->
-                put(
-                        new Event(
-                                nextId++,
-                                System.currentTimeMillis(),
-                                node,
-                                category,
-                                kind,
-                                text,
-                                1)));
+        change(() -> {
+            long now = System.currentTimeMillis();
+            Event last = events.isEmpty() ? null : events.getLast();
+            if (last != null && last.node.equals(node) && last.text.equals(text)) {
+                put(new Event(last.id, now, node, category, kind, text, last.times + 1));
+            } else {
+                put(new Event(nextId++, now, node, category, kind, text, 1));
+            }
+        });
     }
 
     /** Adds what has happened since the last snapshot. */

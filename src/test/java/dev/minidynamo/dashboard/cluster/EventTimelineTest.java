@@ -137,4 +137,11 @@ class EventTimelineTest {
         }
         assertThat(texts()).hasSize(EventTimeline.MAX_EVENTS).startsWith("n1 event 1");
     }
+
+    @Test
+    void aRepeatedActionIsCounted() {
+        timeline.add("all", "process", "heal all", "all faults have ended");
+        timeline.add("all", "process", "heal all", "all faults have ended");
+        assertThat(timeline.newestFirst()).map(EventTimeline.Event::times).containsExactly(2);
+    }
 }
