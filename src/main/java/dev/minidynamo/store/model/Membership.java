@@ -31,6 +31,11 @@ public record Membership(
             Comparator.comparingLong(Membership::epoch)
                     .thenComparingInt(one -> one.epoch == 0 ? one.config.nodes().size() : 0);
 
+    private static final String REPLACEMENT =
+            "To replace a lost machine or disk, start a node with the same id and an empty data"
+                + " folder. If its address is new, first write that into the nodes.json of every"
+                + " node, and restart them";
+
     /**
      * Returns the ring that a {@code nodes.json} describes. The cluster has not agreed on it yet.
      */
@@ -137,7 +142,7 @@ public record Membership(
      * members would remain.
      */
     public Membership leaving(NodeId member) {
-        requireSpare(List.of(member));
+        requireSpare(List.of(member), "if it runs, add another node first. " + REPLACEMENT);
         if (leaving != null) {
             throw new IllegalArgumentException(
                     leaving + " is leaving, and hands over what it has; one goes after the other");
@@ -145,16 +150,15 @@ public record Membership(
         return next(config.nodes(), member);
     }
 
-    private void requireSpare(List<NodeId> members) {
+    private void requireSpare(List<NodeId> members, String advice) {
         members.forEach(config::member);
         if (config.nodes().size() - members.size() < config.n()) {
             throw new IllegalArgumentException(
                     members.stream().map(NodeId::value).collect(Collectors.joining(" and "))
                             + " cannot go: each key has "
                             + config.n()
-                            + " replicas, and too few nodes would be left; add another node first"
-                            + " or, if the disk of this one is lost, start it again with a new"
-                            + " one");
+                            + " replicas, and too few nodes would be left; "
+                            + advice);
         }
     }
 
@@ -165,7 +169,7 @@ public record Membership(
      */
     public Membership without(NodeId... removed) {
         List<NodeId> members = List.of(removed);
-        requireSpare(members);
+        requireSpare(members, "no node can join while a member is down. " + REPLACEMENT);
         List<ClusterConfig.Member> others =
                 config.nodes().stream().filter(node -> !members.contains(node.id())).toList();
         boolean stays = others.size() == config.n();

@@ -80,6 +80,19 @@ class BackupIT {
 
             cluster.kill("n2");
             ManualCommands.type(cluster.folder(), "mv data/n2 n2.old");
+            assertThat(
+                            cluster.send(
+                                            "DELETE",
+                                            cluster.url("n1") + "/admin/ring/nodes/n2?dead=true",
+                                            null)
+                                    .body())
+                    .contains("start a node with the same id and an empty data folder")
+                    .doesNotContain("add another node");
+            cluster.moveToAnotherPort("n2");
+            for (String other : List.of("n1", "n3")) {
+                cluster.kill(other);
+                cluster.restart(other);
+            }
             cluster.restart("n2");
             cluster.await(
                     "n2 has caught up",

@@ -221,6 +221,12 @@ public final class RealCluster implements AutoCloseable {
         await(id + " is ready", () -> ready(id));
     }
 
+    /** Gives a node that is down another port in nodes.json. */
+    public void moveToAnotherPort(String id) {
+        ports.put(id, RealFolder.freePorts(1).getFirst());
+        folder.write("nodes.json", plan.nodesJson(ports));
+    }
+
     /** Waits until a node sees all others as up, and they see it as up. It is ready before that. */
     public void awaitAcquainted(String id) {
         await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());
