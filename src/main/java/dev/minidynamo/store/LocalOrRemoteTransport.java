@@ -48,7 +48,7 @@ public final class LocalOrRemoteTransport implements Transport {
 
     private final Ring ring;
 
-    /** The number of unanswered reads and read repairs, by key. */
+    /** The number of unanswered reads, and of writes that repair a copy, by key. */
     private final Map<Key, Integer> readsUnderWay = new HashMap<>();
 
     /**
@@ -172,7 +172,7 @@ public final class LocalOrRemoteTransport implements Transport {
         Key key =
                 switch (request) {
                     case Request.Read read -> read.key();
-                    case Request.Write write when write.cause() == Request.Cause.READ_REPAIR ->
+                    case Request.Write write when write.cause() != Request.Cause.CLIENT ->
                             write.key();
                     default -> null;
                 };
@@ -182,8 +182,8 @@ public final class LocalOrRemoteTransport implements Transport {
     }
 
     /**
-     * Whether a read of this node may still write a value of the key back. The key's tombstone has
-     * to stay meanwhile, however old it is (P7).
+     * Whether a read or a repair of this node may still write a value of the key back. The key's
+     * tombstone has to stay meanwhile, however old it is (P7).
      *
      * <p>Example: n3 has missed a delete, and answers a read with the old value. Then it gets the
      * tombstone, which is removed at once. A late answer of n1 would now lack the key, and the read

@@ -276,6 +276,7 @@ public class NodeAssembly {
                         self,
                         ring,
                         store,
+                        hints::all,
                         (key, delete) ->
                                 hints.holdsOlderThan(key, delete)
                                         || transport.isReadingOrRepairing(key),

@@ -161,6 +161,11 @@ public final class TimestampGuard implements VersionSource {
 
     @Override
     public @Nullable Version next() {
+        if (knowsMajority()) {
+            // A version's time also serves as its age. By a clock that is minutes behind, a
+            // tombstone would be removed while older writes of its key are still under way (P7).
+            hlc.observe(Version.timestampOf(nowMillis() - maxDriftMillis));
+        }
         return mayAssign() ? new Version(hlc.next(), self, store.incarnation()) : null;
     }
 

@@ -24,6 +24,8 @@ import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.store.protocol.DeadEntryCost;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -128,6 +130,11 @@ public final class TestNode implements AutoCloseable {
         return new ClusterConfig("test", members, 16, nodes, quorum, quorum);
     }
 
+    public volatile DeadEntryCost deadEntryCost = DeadEntryCost.LOW;
+
+    /** The cost in the last message of a peer. */
+    public volatile DeadEntryCost peerDeadEntryCost = DeadEntryCost.UNKNOWN;
+
     public TestNode(ClusterConfig config, NodeId self, ApiOptions options) {
         this.config = config;
         this.self = self;
@@ -225,12 +232,15 @@ public final class TestNode implements AutoCloseable {
                         ring.fingerprint(),
                         hlc.last(),
                         clock.wallMillis(),
-                        RecordCountWatermark.NONE);
+                        RecordCountWatermark.NONE,
+                        Horizon.NEW,
+                        deadEntryCost);
             }
 
             @Override
             public void observe(BatchHeader peer, String process) {
                 hlc.observe(peer.timestamp());
+                peerDeadEntryCost = peer.deadEntryCost();
             }
 
             @Override

@@ -37,7 +37,10 @@ final class CatchUpLoop {
     /** Short, because a node refuses reads until it has noticed that it has caught up. */
     private static final long PERIOD_MILLIS = 100;
 
-    /** The pause before the whole index is searched for outdated cells again. */
+    /**
+     * The pause before the whole index is searched for outdated cells again, or compared again
+     * without room for what it lacks.
+     */
     private static final long RETRY_MILLIS = 1_000;
 
     private enum Phase {
@@ -333,9 +336,10 @@ final class CatchUpLoop {
         if (earlierRings.isEmpty() && ringChangePoller.haveHandedOver()) {
             partitions.changeEnded();
         }
-        if (!startup.isPassed()
-                && (partitions.toCompare().isEmpty() || (!progress && lacksOnlyRoom(compared)))) {
+        if (!startup.isPassed() && (partitions.toCompare().isEmpty() || lacksOnlyRoom(compared))) {
             finish();
+        } else if (comparison.lackedOnlyRoom()) {
+            scheduler.after(RETRY_MILLIS, this::compareMore);
         } else if (progress || comparison.hasMore()) {
             scheduler.after(comparison.pauseMillis(), this::compareMore);
         } else {
@@ -344,12 +348,12 @@ final class CatchUpLoop {
     }
 
     /**
-     * Whether this node has been away, and has compared everything except what it has no room to
-     * store. It then answers for the other partitions, so that reads go on (P9).
+     * Whether this node has compared everything except what it has no room to store. It then
+     * answers for the other partitions, so that reads go on, and takes part in the removal of dead
+     * entries, which makes room (P9).
      */
     private boolean lacksOnlyRoom(BitSet compared) {
-        return startup.mayAnswer() == ReadEligibility.AWAY
-                && PartitionSets.without(partitions.toCompare(), compared).isEmpty()
+        return PartitionSets.without(partitions.toCompare(), compared).isEmpty()
                 && comparison.lackedOnlyRoom();
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.DroppableCells;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +38,8 @@ import java.util.function.Supplier;
  * kept, because it may be the last copy.
  *
  * <p>That owner may have a folder of another history. So a value is dropped only after it is
- * durable in the {@link SetAsideFolder} (P1).
+ * durable in the {@link SetAsideFolder} (P1). An expired value is dropped at once, which needs no
+ * room (P9).
  */
 final class OutdatedCellDropper {
 
@@ -49,6 +52,7 @@ final class OutdatedCellDropper {
     private final Ring ring;
     private final WalStore store;
     private final Supplier<List<? extends DroppableCells>> hints;
+    private final FailureDetector failureDetector;
     private final Scheduler scheduler;
 
     private final Clock clock;
@@ -70,11 +74,13 @@ final class OutdatedCellDropper {
             Ring ring,
             WalStore store,
             Supplier<List<? extends DroppableCells>> hints,
+            FailureDetector failureDetector,
             Scheduler scheduler,
             Clock clock) {
         this.ring = ring;
         this.store = store;
         this.hints = hints;
+        this.failureDetector = failureDetector;
         this.scheduler = scheduler;
         this.clock = clock;
         this.horizon = store.horizon();
@@ -123,11 +129,8 @@ final class OutdatedCellDropper {
     private void drop(DroppableCells cells, long beforeMillis, Runnable done) {
         IndexPageWalk.forEachPage(
                 scheduler,
-                leaf ->
-                        blocked
-                                ? IndexEntryPage.NONE
-                                : cells.writtenBefore(beforeMillis, leaf, PAGE_SIZE),
-                (page, next) -> new PageDrop(cells, outdatedAmong(page), next).readNext(),
+                leaf -> cells.writtenBefore(beforeMillis, leaf, PAGE_SIZE),
+                (page, next) -> new PageDrop(cells, outdatedAmong(page), next).start(),
                 done);
     }
 
@@ -172,7 +175,17 @@ final class OutdatedCellDropper {
             this.done = done;
         }
 
-        void readNext() {
+        void start() {
+            long now = Math.min(clock.wallMillis(), failureDetector.clusterMillis());
+            Predicate<IndexEntry> isExpired =
+                    cell -> cell.deadSinceMillis() < now && failureDetector.knowsMostClocks();
+            List<IndexEntry> expired = unread.stream().filter(isExpired).toList();
+            unread.removeIf(cell -> blocked || isExpired.test(cell));
+            Scheduler.forEach(
+                    expired, (cell, end) -> cells.dropDead(cell, counting(end)), this::readNext);
+        }
+
+        private void readNext() {
             if (!unread.isEmpty() && batchBytes < MAX_BATCH_BYTES) {
                 read(unread.remove());
                 pacer.next(this::readNext);
@@ -203,17 +216,16 @@ final class OutdatedCellDropper {
             List<KeyCell> saved = List.copyOf(batch);
             batch.clear();
             batchBytes = 0;
-            Scheduler.forEach(saved, this::drop, this::readNext);
+            Scheduler.forEach(
+                    saved, (cell, end) -> cells.drop(cell, counting(end)), this::readNext);
         }
 
-        private void drop(KeyCell cell, Runnable end) {
-            cells.drop(
-                    cell,
-                    gone -> {
-                        decided &= gone;
-                        cellsDropped += gone ? 1 : 0;
-                        end.run();
-                    });
+        private Consumer<Boolean> counting(Runnable end) {
+            return gone -> {
+                decided &= gone;
+                cellsDropped += gone ? 1 : 0;
+                end.run();
+            };
         }
     }
 
@@ -236,12 +248,16 @@ final class OutdatedCellDropper {
 
         @Override
         public void drop(KeyCell cell, Consumer<Boolean> done) {
-            store.remove(
-                    cell,
-                    gone -> {
-                        dropped += gone ? 1 : 0;
-                        done.accept(gone);
-                    });
+            store.remove(cell, done.andThen(this::count));
+        }
+
+        @Override
+        public void dropDead(IndexEntry dead, Consumer<Boolean> done) {
+            store.removeDead(dead.key(), dead.version(), done.andThen(this::count));
+        }
+
+        private void count(boolean gone) {
+            dropped += gone ? 1 : 0;
         }
     }
 }

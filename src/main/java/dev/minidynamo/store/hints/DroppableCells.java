@@ -3,6 +3,7 @@ package dev.minidynamo.store.hints;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
 
 import org.jspecify.annotations.Nullable;
@@ -35,4 +36,7 @@ public interface DroppableCells {
      *     removed
      */
     void drop(KeyCell cell, Consumer<Boolean> dropped);
+
+    /** Removes a dead entry unless it has changed, even on a full disk. */
+    void dropDead(IndexEntry dead, Consumer<Boolean> dropped);
 }

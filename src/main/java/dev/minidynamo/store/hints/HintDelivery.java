@@ -29,8 +29,8 @@ import java.util.function.Consumer;
  * Delivers the hints for one target, as fast as its {@link HintRateLimiter} allows.
  *
  * <p>While the target is up, each hint is sent to it. Some hints cannot be delivered, because the
- * target has left the ring or the write is too old. This node moves such hints to its own store,
- * because they may be the last copies of acknowledged writes (P1).
+ * target has left the ring, the write is too old, or new keys need the memory. This node moves such
+ * hints to its own store, because they may be the last copies of acknowledged writes (P1).
  *
  * <p>Each target has its own delivery, so that a slow or stopped target delays no other. A worker
  * does all disk work (P12).
@@ -69,6 +69,9 @@ final class HintDelivery {
 
     /** The monotonic time before which no search begins while the target is down. */
     private long nextSearchMillis = Long.MIN_VALUE;
+
+    /** Whether new keys needed the memory at the last call of {@link #proceed}. */
+    private boolean memoryWasNeeded;
 
     private boolean closed;
     private Scheduler.@Nullable Timer pause;
@@ -147,6 +150,11 @@ final class HintDelivery {
      * under way, during a pause, or between two searches for a target that is down.
      */
     void proceed() {
+        boolean memoryNeeded = queue.cells.isMemoryNeededForKeys();
+        if (memoryNeeded && !memoryWasNeeded) {
+            nextSearchMillis = Long.MIN_VALUE;
+        }
+        memoryWasNeeded = memoryNeeded;
         boolean up = isDeliverable();
         boolean waiting = !up && !queue.targetHasLeft();
         boolean resting = waiting && clock.monotonicMillis() < nextSearchMillis;
@@ -256,7 +264,7 @@ final class HintDelivery {
                 deleted -> {
                     unreadable.remove(hint.key());
                     if (deleted) {
-                        queue.countDisposal(hint.key(), disposal);
+                        queue.countDisposal(hint.key(), hint.cell().version(), disposal);
                         completed++;
                         finishAttempt();
                     } else {

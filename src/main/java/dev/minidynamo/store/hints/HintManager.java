@@ -77,7 +77,7 @@ public final class HintManager {
     /** The reason why a hint will not be delivered. */
     public enum Loss {
         OVERFLOWED,
-        /** The write is older than {@link HintOptions#maxAgeMillis}. */
+        /** The write is older than {@link HintOptions#maxAgeMillis}, or its key is dead. */
         EXPIRED,
         /** The target cannot read the hint. */
         SET_ASIDE,
@@ -379,7 +379,7 @@ public final class HintManager {
         return logs;
     }
 
-    public List<DroppableCells> all() {
+    public List<TargetHints> all() {
         return List.copyOf(queues());
     }
 
@@ -398,7 +398,8 @@ public final class HintManager {
 
     /** Whether a hint may still deliver a value that is older than a delete (P7). */
     public boolean holdsOlderThan(Key key, Version delete) {
-        return queues().stream().anyMatch(hints -> hints.cells.holdsOlderThan(key, delete));
+        long now = failureDetector.knowsMostClocks() ? failureDetector.clusterMillis() : 0;
+        return queues().stream().anyMatch(hints -> hints.cells.holdsOlderThan(key, delete, now));
     }
 
     /** Pauses or resumes delivery; for tests and scenarios. */

@@ -14,6 +14,11 @@ import java.util.List;
 public record HintStatus(
         long count, long bytes, long logBytes, boolean paused, List<Target> targets, long adopted) {
 
+    /** Whether the hints for a node are at their limit. */
+    public boolean isFullFor(NodeId node) {
+        return targets.stream().anyMatch(hints -> hints.full && hints.target.equals(node));
+    }
+
     /**
      * The hints for one target, and the counters for this target since the node started.
      *
@@ -21,6 +26,7 @@ public record HintStatus(
      * @param setAside the number of hints that the target could not read
      * @param damaged the number of hints, or parts of the log, that failed their checksum
      * @param window the number of hints that may be under way at once
+     * @param full whether the hints are at their limit; false from older nodes
      */
     public record Target(
             NodeId target,
@@ -38,5 +44,6 @@ public record HintStatus(
             long refused,
             long failed,
             int window,
-            String lastProblem) {}
+            String lastProblem,
+            boolean full) {}
 }

@@ -16,8 +16,8 @@ public interface LocalReplica {
     /** Whether this node is one of the key's owners. */
     boolean isOwner(Key key);
 
-    /** Whether this node's own store has a value or a tombstone for the key. Hints do not count. */
-    boolean holds(Key key);
+    /** Whether this node's own store has this version of the key, or a newer one. */
+    boolean holds(Key key, Version version);
 
     /**
      * Whether this node has caught up since its start. Until then, it moves no hints to its own

@@ -48,8 +48,9 @@ public final class WalStoreReplica implements LocalReplica {
     }
 
     @Override
-    public boolean holds(Key key) {
-        return store.version(key) != null;
+    public boolean holds(Key key, Version version) {
+        Version held = store.version(key);
+        return held != null && !version.isNewerThan(held);
     }
 
     @Override

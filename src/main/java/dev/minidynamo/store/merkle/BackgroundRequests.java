@@ -28,7 +28,7 @@ public final class BackgroundRequests {
         return new Request.Write(copy.key(), copy.cell(), Request.Cause.ANTI_ENTROPY, null);
     }
 
-    void send(NodeId to, Request request, Consumer<Reply> onReply) {
+    public void send(NodeId to, Request request, Consumer<Reply> onReply) {
         transport.send(to, request, Priority.ANTI_ENTROPY, timeoutMillis, onReply);
     }
 

@@ -97,8 +97,8 @@ public sealed interface Cell permits Cell.Live, Cell.Tombstone, Siblings {
     }
 
     /**
-     * A deleted key. The tombstone hides every older value, and is kept at least until all owners
-     * hold it.
+     * A deleted key. The tombstone hides every older value, and is kept at least until no node
+     * holds one.
      */
     record Tombstone(Version version) implements Cell {
 

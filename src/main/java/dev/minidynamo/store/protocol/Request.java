@@ -88,8 +88,9 @@ public sealed interface Request {
 
     /**
      * Asks whether tombstones can be removed. The reply is {@link Reply.Confirmed}. An owner of the
-     * key agrees if it holds exactly the tombstone's version. Any other node agrees if it has no
-     * older copy. No node agrees while it keeps an older hint for the key, or reads the key.
+     * key agrees if it holds exactly the tombstone's version. Any other node, and every node while
+     * a member needs the space, agrees if it has no older copy. No node agrees while it keeps an
+     * older hint for the key, or reads the key.
      */
     record ConfirmTombstones(List<KeyVersion> tombstones) implements Request {}
 

@@ -91,6 +91,10 @@ final class CellWriter {
         return queued.containsKey(key) || beingRemoved.contains(key);
     }
 
+    boolean isBeingRemoved(Key key) {
+        return beingRemoved.contains(key);
+    }
+
     /**
      * Whether a queued cell of the key, or one of the siblings in it, may be older than a delete
      * with this version.
@@ -115,18 +119,21 @@ final class CellWriter {
         return newest == null ? null : newest.cell;
     }
 
-    void apply(Key key, Cell cell, Consumer<Reply> done) {
+    /**
+     * @param urgent whether the cell may use the reserve of a full disk
+     */
+    void apply(Key key, Cell cell, boolean urgent, Consumer<Reply> done) {
         QueuedCell previous = queued.get(key);
         Slot slot = previous == null ? index.find(key) : null;
         if (previous != null && CellMerge.includes(previous.cell, cell)) {
             (cell.equals(previous.cell) ? previous.sameCellCallbacks : previous.olderCellCallbacks)
                     .add(done);
         } else if (previous != null) {
-            append(key, CellMerge.join(previous.cell, cell), done);
+            append(key, CellMerge.join(previous.cell, cell), urgent, done);
         } else if (slot == null) {
-            append(key, cell, done);
+            append(key, cell, urgent, done);
         } else {
-            applyToStored(key, cell, slot, done);
+            applyToStored(key, cell, slot, urgent, done);
         }
     }
 
@@ -134,19 +141,20 @@ final class CellWriter {
      * Merges a cell with the durable cell of its key. Usually the version and the hash in the index
      * decide, so the durable cell is not read from disk.
      */
-    private void applyToStored(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+    private void applyToStored(
+            Key key, Cell cell, Slot slot, boolean urgent, Consumer<Reply> done) {
         Version stored = index.version(slot);
         int order = LastWriteWinsRule.compare(cell.version(), stored);
         if (slot.siblings() || cell instanceof Siblings) {
-            joinWithStored(key, cell, slot, done); // The versions alone cannot decide.
+            joinWithStored(key, cell, slot, urgent, done); // The versions alone cannot decide.
         } else if (order > 0) {
-            append(key, cell, done);
+            append(key, cell, urgent, done);
         } else if (order < 0) {
             done.accept(new Reply.Superseded(stored));
         } else if (!slot.damaged() && slot.hash() == CellRecord.of(key, cell).hash()) {
             done.accept(new Reply.Written());
         } else {
-            joinWithStored(key, cell, slot, done);
+            joinWithStored(key, cell, slot, urgent, done);
         }
     }
 
@@ -154,20 +162,21 @@ final class CellWriter {
      * Merges a cell with the durable cell of its key. If that cell is damaged, reports the damage,
      * because the new cell may lack values that the damaged one had.
      */
-    private void joinWithStored(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+    private void joinWithStored(
+            Key key, Cell cell, Slot slot, boolean urgent, Consumer<Reply> done) {
         KeyCell current = slot.damaged() ? null : reader.readOrReportDamage(slot);
         if (current == null) {
-            append(key, cell, done);
+            append(key, cell, urgent, done);
         } else if (CellMerge.includes(current.cell(), cell)) {
             boolean same = cell.equals(current.cell());
             done.accept(
                     same ? new Reply.Written() : new Reply.Superseded(current.cell().version()));
         } else {
-            append(key, CellMerge.join(current.cell(), cell), done);
+            append(key, CellMerge.join(current.cell(), cell), urgent, done);
         }
     }
 
-    private void append(Key key, Cell cell, Consumer<Reply> done) {
+    private void append(Key key, Cell cell, boolean urgent, Consumer<Reply> done) {
         byte[] encoded = CellRecord.encode(key, cell);
         byte[] payload = format.wrap(encoded);
         if (payload.length > LogOptions.MAX_RECORD_BYTES) {
@@ -178,7 +187,7 @@ final class CellWriter {
         CellRecord record = CellRecord.of(key, cell, encoded);
         log.append(
                 payload,
-                !cell.hasValue(),
+                urgent,
                 (position, frameBytes) -> {
                     index.put(record, position, frameBytes);
                     dequeue(key, entry, payload.length);
@@ -214,29 +223,36 @@ final class CellWriter {
      *
      * @param hash the hash that the record must have, or null if the version is enough to identify
      *     it
+     * @param dead whether the cell is dead, so that a full disk need not record its removal
      */
-    void remove(Key key, Version version, @Nullable Long hash, Consumer<Boolean> done) {
+    void remove(
+            Key key, Version version, @Nullable Long hash, boolean dead, Consumer<Boolean> done) {
         Slot stored = findStored(key, version, hash);
         if (stored == null || isBusy(key)) {
             done.accept(false);
             return;
         }
         long storedHash = stored.hash();
+        Runnable removeFromIndex =
+                () -> {
+                    beingRemoved.remove(key);
+                    Slot slot = findStored(key, version, storedHash);
+                    if (slot != null) {
+                        index.remove(slot);
+                    }
+                    done.accept(slot != null);
+                };
         log.append(
                 format.wrap(CellRecord.encodeRemoval(key, version)),
-                true, // urgent, because it frees space
-                (position, frameBytes) ->
-                        log.whenSynced(() -> {
-                            beingRemoved.remove(key);
-                            Slot slot = findStored(key, version, storedHash);
-                            if (slot != null) {
-                                index.remove(slot);
-                            }
-                            done.accept(slot != null);
-                        }),
+                /* urgent= */ !dead,
+                (position, frameBytes) -> log.whenSynced(removeFromIndex),
                 (diskFull, why) -> {
-                    beingRemoved.remove(key);
-                    done.accept(false);
+                    if (diskFull && dead) {
+                        log.whenSynced(removeFromIndex);
+                    } else {
+                        beingRemoved.remove(key);
+                        done.accept(false);
+                    }
                 });
         beingRemoved.add(key);
     }

@@ -65,6 +65,12 @@ final class Compactor {
     private int leaf;
     private @Nullable String refusal;
 
+    /** The bytes that were copied out of the oldest segment, and are in the log twice for now. */
+    private long duplicatedBytes;
+
+    /** The size of the log at which deletes have to wait; set by the first one on a full disk. */
+    private @Nullable Long deleteLimitBytes;
+
     private long segmentsDone;
     private long movedBytes;
     private long freedBytes;
@@ -100,6 +106,9 @@ final class Compactor {
      * log has at least {@code fromBytes}, the disk is full, or no record in the log is needed.
      */
     void runIfNeeded(long fromBytes) {
+        if (!reserve.isShort()) {
+            deleteLimitBytes = null;
+        }
         boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.entries == 0;
         if (!running && !log.isClosed() && worthIt && hasTooManyDeadBytes()) {
             start(false);
@@ -107,14 +116,43 @@ final class Compactor {
     }
 
     private boolean hasTooManyDeadBytes() {
-        long total = log.recordBytes();
-        long dead = total - index.liveBytes;
-        if (!reserve.isNearlyFull()) {
-            return dead > MAX_DEAD_SHARE * total;
+        return isWorthCompacting(log.recordBytes() - index.liveBytes);
+    }
+
+    private boolean isWorthCompacting(long deadBytes) {
+        double share = reserve.isNearlyFull() ? MAX_DEAD_SHARE_NEARLY_FULL : MAX_DEAD_SHARE;
+        return deadBytes > share * log.recordBytes()
+                || (reserve.isShort() && deadBytes > (isAtDeleteLimit() ? 0 : reserve.bytes() / 8));
+    }
+
+    /**
+     * Decides whether a delete may use the reserve. Deletes get half of what the copy of a segment
+     * leaves, because the oldest segment may be all live, and a compaction that cannot copy it
+     * never reaches what they have freed. If no segment fits anyway, only deletes can help.
+     */
+    boolean admitDelete() {
+        if (!reserve.isShort()) {
+            deleteLimitBytes = null;
+        } else if (deleteLimitBytes == null) {
+            long spare = reserve.bytesBesidesASegment();
+            deleteLimitBytes =
+                    spare > 0 ? log.bytes() - duplicatedBytes + spare / 2 : Long.MAX_VALUE;
         }
-        // On a full disk, the records may die one segment at a time; see WalStore.hasRoomToRemove.
-        return dead > MAX_DEAD_SHARE_NEARLY_FULL * total
-                || (reserve.isShort() && dead > reserve.bytes() / 4);
+        return !isAtDeleteLimit();
+    }
+
+    private boolean isAtDeleteLimit() {
+        return deleteLimitBytes != null
+                && log.bytes() - duplicatedBytes + writer.queuedBytes() >= deleteLimitBytes;
+    }
+
+    /** Whether a full disk would get room by compaction, if so many more bytes were not needed. */
+    boolean wouldMakeRoom(long removedBytes) {
+        long liveBytes = index.liveBytes - removedBytes;
+        long deadBytes = log.recordBytes() - liveBytes;
+        return deadBytes >= reserve.missingBytes()
+                && isWorthCompacting(deadBytes)
+                && reserve.mayCopy(Math.min(liveBytes, index.liveBytesIn(log.firstSegment())));
     }
 
     void runAll(Consumer<String> done) {
@@ -226,6 +264,7 @@ final class Compactor {
                     if (current != null) {
                         index.move(current, position, frameBytes);
                         movedBytes += frameBytes;
+                        duplicatedBytes += frameBytes;
                     }
                     ended.run();
                 },
@@ -245,6 +284,7 @@ final class Compactor {
                         return;
                     }
                     segmentsDone += dropped;
+                    duplicatedBytes = 0;
                     freedBytes += Math.max(0, before - log.bytes());
                     nextSegment();
                 });

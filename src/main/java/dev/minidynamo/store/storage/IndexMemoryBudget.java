@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>Every key is in memory. Without a limit, a node with too many keys would run out of memory and
  * stop, and would do so again after each start. When the limit is reached, the node refuses new
- * keys. Deletes, and hints for keys that the node itself holds, may exceed the limit by an eighth.
+ * keys. Deletes may exceed the limit by an eighth.
  */
 public final class IndexMemoryBudget {
 
@@ -41,6 +41,16 @@ public final class IndexMemoryBudget {
         return bytes;
     }
 
+    /** Returns the part of {@link #bytes} that tombstones and expired values take. */
+    long deadBytes(long wallMillis) {
+        return indexes.stream().mapToLong(index -> index.bytesOf(index.dead(wallMillis))).sum();
+    }
+
+    /** Whether only the last tenth is free, which hints leave to new keys if they can. */
+    boolean isNeededForKeys() {
+        return bytes() > maxBytes / 10 * 9;
+    }
+
     public long maxBytes() {
         return maxBytes;
     }
@@ -52,8 +62,7 @@ public final class IndexMemoryBudget {
     /**
      * Whether the memory has no room for a new key.
      *
-     * @param urgent whether the key comes with a delete, or with a hint for a key that the node
-     *     itself holds
+     * @param urgent whether the key comes with a delete
      */
     boolean isFull(boolean urgent) {
         return bytes() >= (urgent ? maxBytes + maxBytes / 8 : maxBytes);

@@ -41,6 +41,7 @@ final class IndexSnapshotWriter {
     private final String path;
     private final List<Consumer<String>> waiting = new ArrayList<>();
     private boolean running;
+    private boolean markedDue;
     private LogPosition mark = LogPosition.START;
     private int leaf;
     private int blocks;
@@ -93,8 +94,15 @@ final class IndexSnapshotWriter {
         return Math.min(log.bytes(), segments * options.log().segmentBytes() + offset);
     }
 
+    /**
+     * Asks for a snapshot once the disk has room, because the index has changed without a record.
+     */
+    void markDue() {
+        markedDue = true;
+    }
+
     void runIfNeeded() {
-        if (!running && isDue()) {
+        if (!running && (isDue() || (markedDue && !log.isSpaceShort()))) {
             run(outcome -> {});
         }
     }
@@ -206,6 +214,7 @@ final class IndexSnapshotWriter {
     }
 
     private void finish() {
+        markedDue = false;
         lastMark = mark;
         lastBytes = bytes;
         lastAtMillis = environment.clock().wallMillis();

@@ -94,14 +94,19 @@ public final class IndexedCellLog {
         return unknownRecords + log.recovery().damage().size();
     }
 
-    public void apply(Key key, Cell cell, Consumer<Reply> done) {
+    /**
+     * Merges a cell into the log.
+     *
+     * @param deletes whether the cell ends a value, and so may use the reserve of a full disk
+     */
+    public void apply(Key key, Cell cell, boolean deletes, Consumer<Reply> done) {
         if (log.isClosed()) {
             return;
         }
         if (log.owesSync()) {
             done.accept(new Reply.Refused(Reply.Reason.DISK_FULL, "the disk is full"));
         } else {
-            writer.apply(key, cell, done);
+            writer.apply(key, cell, deletes && compactor.admitDelete(), done);
         }
     }
 
@@ -113,8 +118,25 @@ public final class IndexedCellLog {
      */
     public void remove(Key key, Version version, Consumer<Boolean> done) {
         if (!log.isClosed()) {
-            writer.remove(key, version, null, done);
+            writer.remove(key, version, null, /* dead= */ false, done);
         }
+    }
+
+    /**
+     * Removes a tombstone or an expired value with exactly this version. This needs no space: a
+     * full disk records nothing, and the entry only leaves the index.
+     *
+     * <p>Until compaction has deleted its record, a start then finds the dead entry again. It never
+     * finds a value that the entry hid, because compaction deletes older records first.
+     */
+    public void removeDead(Key key, Version version, Consumer<Boolean> done) {
+        if (!log.isClosed()) {
+            writer.remove(key, version, null, /* dead= */ true, done);
+        }
+    }
+
+    public boolean isBeingRemoved(Key key) {
+        return writer.isBeingRemoved(key);
     }
 
     /**
@@ -125,18 +147,26 @@ public final class IndexedCellLog {
         if (!log.isClosed()) {
             boolean siblings = cell.cell() instanceof Siblings;
             Long hash = siblings ? CellRecord.of(cell.key(), cell.cell()).hash() : null;
-            writer.remove(cell.key(), cell.cell().version(), hash, done);
+            writer.remove(cell.key(), cell.cell().version(), hash, /* dead= */ false, done);
         }
     }
 
     /**
      * Whether the current cell of the key, or one that is still being written, is older than a
-     * delete with this version. Siblings with a value always count, because some of their values
-     * may be older.
+     * delete with this version. Siblings with a value count whatever their version, because some of
+     * their values may be older, unless all have expired before {@code deadBeforeMillis}.
      */
-    public boolean holdsOlderThan(Key key, Version delete) {
+    public boolean holdsOlderThan(Key key, Version delete, long deadBeforeMillis) {
         IndexEntry held = entry(key);
-        return (held != null && held.mayBeHiddenBy(delete)) || writer.holdsOlderThan(key, delete);
+        return writer.holdsOlderThan(key, delete)
+                || (held != null
+                        && held.mayBeHiddenBy(delete)
+                        && !(held.siblings() && held.deadSinceMillis() < deadBeforeMillis));
+    }
+
+    /** Returns a page of the dead entries; see {@link WalStore#tombstones}. */
+    public IndexEntryPage deadEntries(long deadBeforeMillis, int fromLeaf, int limit) {
+        return index.page(slot -> slot.deadSinceMillis() < deadBeforeMillis, fromLeaf, limit);
     }
 
     /** Whether a cell with a version from before a time is still being written. */
@@ -189,8 +219,13 @@ public final class IndexedCellLog {
     }
 
     /** Whether the memory has no room for one more entry; see {@link IndexMemoryBudget#isFull}. */
-    public boolean isMemoryFull(boolean urgent) {
-        return memory.isFull(urgent);
+    public boolean isMemoryFull() {
+        return memory.isFull(false);
+    }
+
+    /** See {@link IndexMemoryBudget#isNeededForKeys}. */
+    public boolean isMemoryNeededForKeys() {
+        return memory.isNeededForKeys();
     }
 
     public long entries() {

@@ -24,11 +24,11 @@ public record StoreOptions(
     /** The directory of the store in the data folder. */
     static final String DIRECTORY = "kv";
 
-    /** One segment, so that a compaction can still copy a segment when the disk is full. */
-    private static final long RESERVE_BYTES = 32 << 20;
+    /** Two segments: a compaction on a full disk copies into one, and deletes use the other. */
+    private static final long RESERVE_BYTES = 64 << 20;
 
     /** No limit, with room for the share by which urgent keys may exceed it. */
-    private static final long UNLIMITED_INDEX_BYTES = Long.MAX_VALUE / 2;
+    public static final long UNLIMITED_INDEX_BYTES = Long.MAX_VALUE / 2;
 
     /** Bounds the part of the log that a start has to replay. */
     private static final long SNAPSHOT_BYTES = 64 << 20;

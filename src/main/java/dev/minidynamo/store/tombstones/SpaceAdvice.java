@@ -6,20 +6,29 @@ import dev.minidynamo.store.storage.SpaceUsage;
  * Says what takes the space of a full node, and what helps. Each text continues a sentence such as
  * "the disk is full".
  *
- * @param obstacle the reason why no dead entry can be removed early, or empty
+ * @param obstacle the reason why dead entries cannot be removed early, or empty
+ * @param removalFreesDisk whether a full disk would take writes again without its dead entries
  */
-public record SpaceAdvice(SpaceUsage space, String obstacle) {
+public record SpaceAdvice(SpaceUsage space, String obstacle, boolean removalFreesDisk) {
 
     /** The removal of a smaller share is not worth waiting for. */
     private static final long MIN_DEAD_PERCENT = 5;
 
     public String forMemory() {
+        boolean helps = space.indexBytes() - space.deadIndexBytes() < space.maxIndexBytes();
         return advice(
-                space.deadIndexBytes(), space.indexBytes(), "it", "increase the setting heap");
+                helps ? space.deadIndexBytes() : 0,
+                space.indexBytes(),
+                "it",
+                "increase the setting heap");
     }
 
     public String forDisk() {
-        return advice(space.deadRecordBytes(), space.recordBytes(), "the data", "free some space");
+        return advice(
+                removalFreesDisk ? space.deadRecordBytes() : 0,
+                space.recordBytes(),
+                "the data",
+                "free some space");
     }
 
     private String advice(long deadBytes, long bytes, String whole, String remedy) {

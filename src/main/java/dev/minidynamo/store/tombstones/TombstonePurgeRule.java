@@ -15,7 +15,10 @@ final class TombstonePurgeRule {
 
     /** What a node says about a tombstone. */
     enum TombstoneReply {
-        /** The node has no older value of the key. If it owns the key, it also holds the delete. */
+        /**
+         * The node has no older value of the key. If it owns the key, it also holds the delete,
+         * unless the removal is early.
+         */
         AGREES,
         OBJECTS,
         /**

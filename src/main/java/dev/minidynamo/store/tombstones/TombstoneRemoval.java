@@ -24,15 +24,17 @@ import java.util.function.IntConsumer;
 import java.util.function.ToLongFunction;
 
 /**
- * One removal of some tombstones, led by their first owner, in four steps:
+ * One removal of some tombstones, led by a node that holds them, in five steps:
  *
  * <ol>
  *   <li>All nodes confirm that they hold nothing that a tombstone hides.
  *   <li>They confirm it again, so that no hint is overlooked that has moved meanwhile. With this
  *       answer, each node has its consent to the removal on disk. By this {@link PurgeHorizon}, the
  *       nodes recognise older folders and late messages afterwards.
+ *   <li>They learn of the removal, and confirm a last time. An owner without the tombstone may have
+ *       stored a late copy since step 2; from now on it refuses such copies.
  *   <li>The other owners remove their copies.
- *   <li>This node removes its own. If another owner did not get the request of step 3, anti-entropy
+ *   <li>This node removes its own. If another owner did not get the request of step 4, anti-entropy
  *       copies the tombstone back to the others, and the next pass tries again.
  * </ol>
  *
@@ -95,15 +97,17 @@ final class TombstoneRemoval {
 
     private void confirmAgain(List<KeyVersion> tombstones) {
         long removal = proposeRemoval.applyAsLong(tombstones);
-        confirmWithAll(
-                tombstones,
-                agreed -> {
-                    horizon.recordRemoval(removal);
-                    removeElsewhere(agreed);
-                });
+        confirmWithAll(tombstones, agreed -> announce(removal, agreed));
     }
 
-    // ---- 3. the other owners remove their copies
+    // ---- 3. all nodes learn of the removal, and confirm a last time
+
+    private void announce(long removal, List<KeyVersion> tombstones) {
+        horizon.recordRemoval(removal);
+        confirmWithAll(tombstones, this::removeElsewhere);
+    }
+
+    // ---- 4. the other owners remove their copies
 
     private void removeElsewhere(List<KeyVersion> tombstones) {
         Set<NodeId> others = new TreeSet<>();
@@ -129,7 +133,7 @@ final class TombstoneRemoval {
                 .toList();
     }
 
-    // ---- 4. this node removes its copies
+    // ---- 5. this node removes its copies
 
     private void removeHere(List<KeyVersion> tombstones) {
         localHandler.reap(
@@ -203,7 +207,7 @@ final class TombstoneRemoval {
         return switch (reply) {
             case Reply.Confirmed _ ->
                     " has not confirmed: it lacks the delete, holds something older or a hint"
-                            + " for it, is reading the key, or has a full disk";
+                            + " for it, or is reading the key";
             case Reply.Failed failed -> " did not answer: " + failed.failure();
             case Reply.Refused refused -> " refused: " + refused.reason();
             default -> " gave an unusable answer";

@@ -1,6 +1,8 @@
 package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.hints.TargetHints;
+import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -12,14 +14,18 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.store.storage.WalStore;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Answers the requests of a {@link TombstoneRemoval}, on each member of the ring. */
 public final class TombstoneRequestHandler {
@@ -34,6 +40,9 @@ public final class TombstoneRequestHandler {
     private final Ring ring;
     private final WalStore store;
     private final BiPredicate<Key, Version> maySendOlder;
+    private final Supplier<List<TargetHints>> hints;
+    private final RemovalUrgency urgency;
+    private final HiddenHintReplacer hiddenHints;
     private final FailureDetector failureDetector;
     private final LongSupplier deadBeforeMillis;
     private final PurgeHorizon horizon;
@@ -42,12 +51,18 @@ public final class TombstoneRequestHandler {
             NodeId self,
             Ring ring,
             WalStore store,
+            Supplier<List<TargetHints>> hints,
             BiPredicate<Key, Version> maySendOlder,
+            RemovalUrgency urgency,
+            BackgroundRequests requests,
             FailureDetector failureDetector,
             LongSupplier deadBeforeMillis) {
         this.self = self;
         this.ring = ring;
         this.store = store;
+        this.hints = hints;
+        this.urgency = urgency;
+        this.hiddenHints = new HiddenHintReplacer(hints, requests, deadBeforeMillis);
         this.maySendOlder = maySendOlder;
         this.failureDetector = failureDetector;
         this.deadBeforeMillis = deadBeforeMillis;
@@ -65,21 +80,28 @@ public final class TombstoneRequestHandler {
             onReply.accept(proposed == null ? NO_HORIZON : CATCHING_UP);
             return;
         }
+        boolean early = urgency.isEarly();
+        if (early) {
+            hiddenHints.replace(from, request.tombstones());
+        }
         BitSet damaged = store.damagedLeaves();
         List<Boolean> confirmed =
                 request.tombstones().stream()
                         .map(tombstone ->
                                 !damaged.get(MerkleTree.leafOf(tombstone.key().token()))
-                                        && isConfirmed(tombstone.key(), tombstone.version()))
+                                        && isConfirmed(tombstone.key(), tombstone.version(), early))
                         .toList();
         horizon.consentTo(proposed.consented());
         horizon.whenDurable(
                 () -> store.whenSynced(() -> onReply.accept(new Reply.Confirmed(confirmed))));
     }
 
-    private boolean isConfirmed(Key key, Version version) {
-        if (maySendOlder.test(key, version) || !store.hasRoomToRemove(key)) {
+    private boolean isConfirmed(Key key, Version version, boolean early) {
+        if (maySendOlder.test(key, version)) {
             return false;
+        }
+        if (early && !store.mayHaveUnindexedRecord(key)) {
+            return !store.cells().holdsOlderThan(key, version, deadBeforeMillis.getAsLong());
         }
         IndexEntry held = store.entry(key);
         return ring.isOwner(self, key)
@@ -97,8 +119,9 @@ public final class TombstoneRequestHandler {
     }
 
     /**
-     * Removes tombstones that all nodes have confirmed; replies once that is durable. The removal
-     * is on disk first, so that this node reports it to a backup with the deleted value.
+     * Removes tombstones that all nodes have confirmed, from the store and from the hints. The time
+     * of the removal is on disk first, so that this node reports it to a backup with the deleted
+     * value.
      */
     public void reap(Request.ReapTombstones request, Consumer<Reply> onReply) {
         if (!failureDetector.mayAnswer(self)) {
@@ -111,16 +134,40 @@ public final class TombstoneRequestHandler {
     }
 
     private void remove(KeyVersion tombstone, Runnable done) {
-        IndexEntry held = store.entry(tombstone.key());
-        if (held == null || isDead(held)) {
-            store.remove(tombstone.key(), tombstone.version(), _ -> done.run());
-        } else { // A late value has been merged with the tombstone since it was confirmed.
-            done.run();
+        Runnable fromHints =
+                () ->
+                        Scheduler.forEach(
+                                hints.get(),
+                                (target, end) -> removeHint(target, tombstone, end),
+                                done);
+        if (removable(store.cells(), tombstone) == null) {
+            fromHints.run();
+        } else {
+            store.removeDead(tombstone.key(), tombstone.version(), _ -> fromHints.run());
         }
     }
 
+    private void removeHint(TargetHints target, KeyVersion tombstone, Runnable done) {
+        IndexEntry hint = removable(target.cells(), tombstone);
+        if (hint == null) {
+            done.run();
+        } else {
+            target.dropDead(hint, _ -> done.run());
+        }
+    }
+
+    /** Returns the entry of a tombstone; null if it is gone, or a late value was merged with it. */
+    private @Nullable IndexEntry removable(IndexedCellLog cells, KeyVersion tombstone) {
+        IndexEntry held = cells.entry(tombstone.key());
+        return held != null && held.version().equals(tombstone.version()) && isDead(held)
+                ? held
+                : null;
+    }
+
+    /** Another holder may have begun to remove the same tombstones, which is no failure. */
     private Reply answer(List<KeyVersion> tombstones) {
         return tombstones.stream()
+                        .filter(tombstone -> !store.cells().isBeingRemoved(tombstone.key()))
                         .anyMatch(tombstone ->
                                 tombstone.version().equals(store.version(tombstone.key())))
                 ? new Reply.Refused(Reply.Reason.DISK_FULL, "a tombstone could not be given up")

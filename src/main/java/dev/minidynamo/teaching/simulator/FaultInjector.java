@@ -50,6 +50,7 @@ public final class FaultInjector {
                 restoreAfter(millis, node, () -> fork.run(a, (amount & 2) != 0).replace(node));
             }
             case FOLDER_DELETED -> node.deleteFolder();
+            case SMALL_MEMORY -> node.limitMemory(amount);
             case OTHER_RING -> useFile(node, cluster.spec.otherConfig(a), millis);
             case WRONG_FILE -> useFile(node, cluster.spec.shrunkConfig(amount), millis);
             case LATE_START -> node.startLate();

@@ -117,7 +117,9 @@ public enum FaultKind {
      */
     FORKED_FOLDER(FaultGroup.DISKS),
     /** The folder is deleted while the process runs. The files that are open still work. */
-    FOLDER_DELETED(FaultGroup.DISKS);
+    FOLDER_DELETED(FaultGroup.DISKS),
+    /** The node restarts with {@code amount} bytes of memory for keys, until all faults end. */
+    SMALL_MEMORY(FaultGroup.PROCESSES);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

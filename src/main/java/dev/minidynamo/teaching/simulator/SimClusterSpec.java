@@ -113,7 +113,13 @@ public record SimClusterSpec(
          * The disks count as nearly full. Dead entries are removed early, while hints and the grace
          * outlast the plan.
          */
-        NEARLY_FULL
+        NEARLY_FULL,
+
+        /**
+         * Like {@link #NEARLY_FULL}, but faults give the nodes unequal memory and disks, which
+         * really fill up.
+         */
+        UNEQUAL
     }
 
     public enum Comparison {

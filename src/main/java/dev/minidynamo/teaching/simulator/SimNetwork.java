@@ -253,7 +253,7 @@ public final class SimNetwork {
             return;
         }
         Node node = last(call.to);
-        node.observe(batch.header().with(sent.horizon(), sent.deadEntryCost()), "");
+        node.observe(call.to.asReceived(batch.header(), sent), "");
         Consumer<Reply> answer =
                 reply -> respond(call, new BatchAnswer.Replies(node.header(), List.of(reply)));
         RequestBatch.Item item = batch.items().getFirst();
@@ -316,8 +316,7 @@ public final class SimNetwork {
     private static void answered(Call call, byte[] bytes, @Nullable BatchHeader sent) {
         BatchAnswer answer = read(bytes, BatchCodec::decodeAnswer);
         if (answer instanceof BatchAnswer.Replies replies && sent != null) {
-            last(call.from)
-                    .observe(replies.header().with(sent.horizon(), sent.deadEntryCost()), "");
+            last(call.from).observe(call.from.asReceived(replies.header(), sent), "");
         }
         call.answer(replyIn(answer));
     }

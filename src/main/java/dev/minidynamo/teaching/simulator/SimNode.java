@@ -7,6 +7,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.DeadEntryCost;
+import dev.minidynamo.store.storage.StoreOptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,9 @@ public final class SimNode {
     /** Whether the node waits for its {@link FaultKind#LATE_START}. */
     boolean late;
 
+    /** The limit of the memory for keys. */
+    private long indexBytes = StoreOptions.UNLIMITED_INDEX_BYTES;
+
     private boolean newcomer;
     private boolean gone;
     private int file;
@@ -93,6 +97,12 @@ public final class SimNode {
                 sendsHorizon && sendsDeadEntryCost
                         ? header.deadEntryCost()
                         : DeadEntryCost.UNKNOWN);
+    }
+
+    /** Adds the fields that travel beside a batch. A release that sends no cost reads none. */
+    BatchHeader asReceived(BatchHeader decoded, BatchHeader sent) {
+        return decoded.with(
+                sent.horizon(), sendsDeadEntryCost ? sent.deadEntryCost() : DeadEntryCost.UNKNOWN);
     }
 
     /** Returns the node if it is running and ready, or else null. */
@@ -169,7 +179,8 @@ public final class SimNode {
     }
 
     private void assemble(ClusterConfig config, NodeEnvironment environment) {
-        NodeOptions options = SimNodeOptions.node(id, config, comparison(), cluster.spec);
+        NodeOptions options =
+                SimNodeOptions.node(id, config, comparison(), cluster.spec, indexBytes);
         cluster.nodeFactory
                 .assembly(options, environment)
                 .assemble(assembled -> run(assembled, config), this::notStarted);
@@ -352,6 +363,14 @@ public final class SimNode {
         }
     }
 
+    /** Restarts with another limit of the memory for keys, unless the node already has it. */
+    void limitMemory(long bytes) {
+        if (bytes != indexBytes) {
+            indexBytes = bytes;
+            end(End.KILL);
+        }
+    }
+
     /** Deletes the folder. A running process keeps its open files until it ends. */
     void deleteFolder() {
         faults.folderDeleted = true;
@@ -382,6 +401,7 @@ public final class SimNode {
         clock.correct();
         faults.clear();
         disk.setCapacityBytes(Long.MAX_VALUE);
+        limitMemory(StoreOptions.UNLIMITED_INDEX_BYTES);
         disk.setSyncMillis(0);
         workers().forEach(worker -> worker.delayNext(0));
         disk.crashAtOperation(Long.MAX_VALUE);

@@ -46,6 +46,9 @@ public final class SimNodeOptions {
     /** Small, so that the order of a few keys has several blocks. */
     private static final int MAX_BLOCK_KEYS = 4;
 
+    /** As in production, the reserve of disks that stay full holds a segment and some deletes. */
+    private static final int ROOMY_RESERVE_BYTES = 3 * SEGMENT_BYTES;
+
     /** The maximum number of bytes that may wait to be written to the log of a node's store. */
     public static final int MAX_QUEUE_BYTES = 64 << 10;
 
@@ -91,21 +94,27 @@ public final class SimNodeOptions {
      *     every plan
      */
     static NodeOptions node(
-            NodeId self, ClusterConfig config, Comparison comparison, SimClusterSpec spec) {
+            NodeId self,
+            ClusterConfig config,
+            Comparison comparison,
+            SimClusterSpec spec,
+            long indexBytes) {
         SyncMode sync = spec.sync();
         boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
-        boolean early = spec.sizes() == SimClusterSpec.Sizes.NEARLY_FULL;
+        boolean unequal = spec.sizes() == SimClusterSpec.Sizes.UNEQUAL;
+        boolean early = unequal || spec.sizes() == SimClusterSpec.Sizes.NEARLY_FULL;
         long factor = retentionFactor(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
                         .withSync(sync)
                         .withSegments(SEGMENT_BYTES, 2 << 10)
-                        .withReserve(4 << 10)
+                        .withReserve(unequal ? ROOMY_RESERVE_BYTES : 4 << 10)
                         .withMaxQueueBytes(MAX_QUEUE_BYTES);
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
                         .withMaxBlockKeys(MAX_BLOCK_KEYS)
+                        .withIndexBytes(indexBytes)
                         .withMinFreeDiskBytes(early ? Long.MAX_VALUE : 0)
                         .withMaintenance(
                                 new Maintenance(

@@ -11,6 +11,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -25,11 +26,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
@@ -195,5 +199,42 @@ class ReplicationControllerTest {
             await().until(() -> replies.size() == sent);
         }
         assertThat(replies).allMatch(reply -> reply instanceof Reply.Failed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HIGH, LOW, low", "LOW, HIGH, high"})
+    void theCostOfDeadEntriesTravelsInBothDirections(
+            DeadEntryCost ofSender, DeadEntryCost ofReceiver, String header) throws IOException {
+        first.deadEntryCost = ofSender;
+        second.deadEntryCost = ofReceiver;
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        first.loop.execute(() ->
+                first.transport.send(
+                        N2, new Request.Ping(1), Priority.CLIENT, 20_000, reply::complete));
+        reply.join();
+
+        assertThat(second.peerDeadEntryCost).isEqualTo(ofSender);
+        assertThat(first.peerDeadEntryCost).isEqualTo(ofReceiver);
+
+        RequestBatch ofAnOlderRelease =
+                new RequestBatch(
+                        new BatchHeader(
+                                N1,
+                                second.ring.fingerprint(),
+                                0,
+                                System.currentTimeMillis(),
+                                RecordCountWatermark.NONE),
+                        List.of(
+                                new RequestBatch.Item(
+                                        20_000, Priority.CLIENT, new Request.Ping(1))));
+        RawHttp.Answer answer =
+                RawHttp.send(
+                        second.port(),
+                        "POST",
+                        "/internal/batch",
+                        "",
+                        BatchCodec.encode(ofAnOlderRelease));
+        assertThat(answer.header("Dynamo-Dead-Cost")).isEqualTo(header);
+        assertThat(second.peerDeadEntryCost).isEqualTo(DeadEntryCost.UNKNOWN);
     }
 }

@@ -220,6 +220,10 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         return lost.cardinality();
     }
 
+    boolean isRemovedEarly(Key key, Version version) {
+        return stores.isRemovedEarly(key, version);
+    }
+
     boolean anyDestroyed() {
         return stores.anyDestroyed();
     }
@@ -362,6 +366,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
                 history.sawPut(write.key(), live);
             }
         }
+        stores.sends(from);
         if (request instanceof Request.ReapTombstones reap) {
             stores.removalOrdered(from, reap);
         }

@@ -226,6 +226,7 @@ public final class LostWriteChecker {
     private boolean isForgotten(Key key, Version version) {
         Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
         return (monitor.anyDestroyed()
+                        || monitor.isRemovedEarly(key, version)
                         || (everywhere != null && everywhere.compareTo(version) >= 0))
                 && monitor.versions().isDeadSince(key, version, 0);
     }

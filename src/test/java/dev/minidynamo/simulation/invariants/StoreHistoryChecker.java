@@ -4,6 +4,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -26,7 +27,9 @@ import java.util.TreeMap;
  *   <li>I7: the version that a store holds for a key never decreases, over crashes as well; it ends
  *       only by the reaping of a tombstone that is past its grace, or at a node that does not own
  *       the key, and then no restart brings it back.
- *   <li>P7: what is reaped was held by all owners, or something newer was.
+ *   <li>P7: what is reaped was held by all owners, or something newer was. After an early removal,
+ *       no owner holds or takes in an older value. On a full disk, a restart may bring the dead
+ *       entry back.
  * </ul>
  *
  * A store whose disk was destroyed is exempt from I5 and I7 from then on. With {@code
@@ -52,6 +55,14 @@ final class StoreHistoryChecker {
     private final Map<Key, Integer> removalRings = new TreeMap<>();
 
     private final Map<Integer, List<Key>> keysByLeaf = new HashMap<>();
+
+    /** The newest version of each key whose removal was ordered after a member needed space. */
+    private final Map<Key, Version> removedEarly = new TreeMap<>();
+
+    /** The nodes that have removed an entry while their disk was full. */
+    private final BitSet removedOnFullDisk = new BitSet();
+
+    private boolean spaceWasNeeded;
     private final BitSet destroyed = new BitSet();
     private final List<Change> changes = new ArrayList<>();
 
@@ -128,8 +139,47 @@ final class StoreHistoryChecker {
         changes.removeIf(change -> change.node == node);
     }
 
+    void sends(SimNode node) {
+        spaceWasNeeded |=
+                node.opened() != null
+                        && node.opened().store().deadEntryCost() == DeadEntryCost.HIGH;
+    }
+
     void removalOrdered(SimNode leader, Request.ReapTombstones request) {
         request.tombstones().forEach(tombstone -> removalRings.put(tombstone.key(), leader.ring()));
+        if (spaceWasNeeded) {
+            for (Request.KeyVersion dead : request.tombstones()) {
+                monitor.versions().removed(dead.key(), dead.version());
+                removedEarly.merge(dead.key(), dead.version(), ClientHistoryChecker::higher);
+                cluster.owners(leader.ring(), dead.key())
+                        .forEach(owner -> notHidden(owner, dead.key()));
+            }
+        }
+    }
+
+    /** Whether this version of a key, or a newer one, was removed early. */
+    boolean isRemovedEarly(Key key, Version version) {
+        return removedEarly.containsKey(key) && !version.isNewerThan(removedEarly.get(key));
+    }
+
+    private void notHidden(SimNode owner, Key key) {
+        Held copy = held.get(owner.index).get(key);
+        InvariantViolation.check(
+                copy == null
+                        || copy.deadSinceMillis <= monitor.timestampChecker().nowMillis()
+                        || !removedEarly.containsKey(key)
+                        || !removedEarly.get(key).isNewerThan(copy.version)
+                        || destroyed.get(owner.index)
+                        || monitor.forkMayPass(),
+                "P7",
+                () ->
+                        owner.id
+                                + " holds "
+                                + copy
+                                + " of "
+                                + key
+                                + ", hidden by the removed "
+                                + removedEarly.get(key));
     }
 
     void afterEvent() {
@@ -161,6 +211,8 @@ final class StoreHistoryChecker {
                         || highest == null
                         || found.isNewerThan(highest)
                         || heldBy(node, key) != null
+                        || (removedOnFullDisk.get(node.index)
+                                && monitor.versions().deadSinceMillis(key, found) != Long.MAX_VALUE)
                         || monitor.isLost(node)
                         || monitor.unsynced().possible(),
                 "I7",
@@ -171,6 +223,9 @@ final class StoreHistoryChecker {
         Held before = held.get(node.index).get(key);
         IndexEntry meta = running.store().entry(key);
         if (meta == null) {
+            if (before != null && running.store().cells().status().spaceShort()) {
+                removedOnFullDisk.set(node.index);
+            }
             holdsNothing(node, key, before);
         } else {
             holds(node, running, meta, before);
@@ -181,7 +236,7 @@ final class StoreHistoryChecker {
         if (before != null && !destroyed.get(node.index)) {
             if (SimNodeTools.owns(node, key)) {
                 mayBeGone(node, key, before);
-            } else {
+            } else if (!isRemovedEarly(key, before.version)) {
                 monitor.heldByAll().givenUp(node, key, before.version);
             }
         }
@@ -224,7 +279,9 @@ final class StoreHistoryChecker {
                         monitor.heldByAll().held(node.ring(), key),
                         monitor.heldByAll().held(removalRings.getOrDefault(key, node.ring()), key));
         InvariantViolation.check(
-                anyDestroyed() || (everywhere != null && everywhere.compareTo(before.version) >= 0),
+                anyDestroyed()
+                        || isRemovedEarly(key, before.version)
+                        || (everywhere != null && everywhere.compareTo(before.version) >= 0),
                 "P7",
                 () ->
                         node.id
@@ -246,6 +303,7 @@ final class StoreHistoryChecker {
         if (!SimNodeTools.owns(node, key)) {
             return;
         }
+        notHidden(node, key);
         Version deleted = monitor.heldByAll().deleted(node.ring(), key);
         if (deleted != null && !tombstone && !destroyed.get(node.index) && !monitor.forkMayPass()) {
             InvariantViolation.check(

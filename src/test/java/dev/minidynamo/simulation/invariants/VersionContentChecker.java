@@ -4,6 +4,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.storage.CellRecord;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimClock;
@@ -99,5 +100,19 @@ final class VersionContentChecker {
                 first == null || first.equals(cell),
                 "I8",
                 () -> "two cells of " + key + " have the version " + cell.version());
+    }
+
+    /** This version is being removed. If all owners were full, only hints have held it. */
+    void removed(Key key, Version version) {
+        Cell cell = cells.containsKey(key) ? cell(key, version) : null;
+        if (cell != null) {
+            contents.get(key)
+                    .putIfAbsent(
+                            version,
+                            new Contents(
+                                    CellRecord.of(key, cell).hash(),
+                                    !cell.hasValue(),
+                                    cell.deadSinceMillis()));
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.UnequalNodesPlanGenerator;
 
 /** The kinds of seeds. Each kind has its own range of numbers, and its own plans. */
 public enum SeedKind {
@@ -20,6 +21,7 @@ public enum SeedKind {
     OPERATORS(OperatorPlanGenerator.FIRST_SEED),
     BULK(BulkPlanGenerator.FIRST_SEED),
     EARLY(EarlyRemovalPlanGenerator.FIRST_SEED),
+    UNEQUAL(UnequalNodesPlanGenerator.FIRST_SEED),
     CARTS(0),
     EARLY_CARTS(EarlyRemovalPlanGenerator.FIRST_SEED),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),

@@ -7,6 +7,7 @@ import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ListChecker;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.simulation.invariants.RoomChecker;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -135,6 +136,7 @@ public final class Simulation {
         monitor.clients().abandonAll();
         monitor.history().checkServed();
         monitor.history().strict().check();
+        RoomChecker.check(cluster);
         injector.heal();
         runFor(ClientHistoryChecker.MAX_MILLIS);
         converge();

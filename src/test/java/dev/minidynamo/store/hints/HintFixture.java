@@ -145,8 +145,8 @@ final class HintFixture implements Clock, Transport {
         }
 
         @Override
-        public boolean holds(Key key) {
-            return held.containsKey(key);
+        public boolean holds(Key key, Version version) {
+            return held.containsKey(key) && !version.isNewerThan(held.get(key).version());
         }
 
         @Override

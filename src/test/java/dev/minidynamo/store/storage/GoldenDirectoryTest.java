@@ -56,11 +56,11 @@ class GoldenDirectoryTest {
                 new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
         fixture.snapshot();
         fixture.apply("cow", tombstone(70_000));
-        fixture.store().persistClock(5, 6, () -> {});
         fixture.store().setSynchronised(true, () -> {});
         fixture.store().completePartitions().replace(COMPLETE, () -> {});
         fixture.store().horizon().consentTo(8);
         fixture.store().horizon().recordRemoval(7);
+        fixture.store().persistClock(5, 6, () -> {});
         fixture.loop.runFor(100);
         fixture.killProcess();
         return fixture;

@@ -67,6 +67,18 @@ public record ChecksummedFile(Disk disk, String directory, String name, int magi
         replace(disk, directory, path(), encode(magic, version, body));
     }
 
+    /**
+     * Overwrites a file of the same size in place, for which most file systems need no space. This
+     * is atomic only if the file is smaller than a sector.
+     */
+    public void overwrite(byte[] body) throws IOException {
+        try (DiskFile file = disk.open(path())) {
+            file.write(0, ByteBuffer.wrap(encode(magic, VERSION, body)));
+            file.sync();
+        }
+        disk.syncDirectory(directory);
+    }
+
     /** Replaces a file durably. If the new file cannot be written, the old one remains. */
     public static void replace(Disk disk, String directory, String path, byte[] bytes)
             throws IOException {

@@ -29,8 +29,11 @@ public final class DiskSpaceReserve {
     /** Writes resume within this time after an operator has freed space. */
     private static final long PROBE_MILLIS = 1000;
 
-    /** The space that logs leave for the small files of the node, unless the reserve is tiny. */
-    private static final long SMALL_FILES_BYTES = 256 << 10;
+    /** Logs leave one part in so many to the small files of the node: 256 KiB in production. */
+    private static final long SMALL_FILES_DIVISOR = 256;
+
+    /** They leave at least this much, unless the reserve is tiny. */
+    private static final long MIN_SMALL_FILES_BYTES = 4 << 10;
 
     /**
      * The number of random bytes that the file repeats. It is a prime number, so that no two blocks
@@ -54,6 +57,9 @@ public final class DiskSpaceReserve {
      * Other programs can take the space that the file has freed. Written on the worker.
      */
     private volatile long leftBytes;
+
+    /** Whether a worker has deleted the file since the last check began. */
+    private volatile boolean deleted;
 
     /**
      * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
@@ -115,13 +121,30 @@ public final class DiskSpaceReserve {
      * need.
      */
     public boolean mayCopy(long bytes) {
-        return !spaceShort
-                || options.reserveBytes() == 0
-                || bytes <= leftBytes - 2 * smallFilesBytes();
+        return !spaceShort || options.reserveBytes() == 0 || bytes <= bytesForRecords();
+    }
+
+    /** Returns what is left besides the copy of a whole segment; negative if that does not fit. */
+    public long bytesBesidesASegment() {
+        return bytesForRecords() - options.segmentBytes();
+    }
+
+    /** Returns the most space that a full disk needs before it takes all records again. */
+    public long missingBytes() {
+        return options.reserveBytes() - leftBytes + minRoomBytes();
+    }
+
+    private long minRoomBytes() {
+        return options.segmentBytes() / 16;
+    }
+
+    private long bytesForRecords() {
+        return leftBytes - 2 * smallFilesBytes();
     }
 
     private long smallFilesBytes() {
-        return Math.min(SMALL_FILES_BYTES, options.reserveBytes() / 4);
+        return Math.min(
+                bytes() / 4, Math.max(MIN_SMALL_FILES_BYTES, bytes() / SMALL_FILES_DIVISOR));
     }
 
     /**
@@ -160,6 +183,14 @@ public final class DiskSpaceReserve {
                 });
     }
 
+    /** Keeps ordinary records from taking the space of the reserve, if a job has deleted it. */
+    void checkIfDeleted() {
+        if (deleted) {
+            spaceShort = true;
+            probeLater();
+        }
+    }
+
     private void probeLater() {
         if (!probing) {
             probing = true;
@@ -183,6 +214,7 @@ public final class DiskSpaceReserve {
         if (!hasRoom) {
             probeLater();
         }
+        checkIfDeleted();
     }
 
     // ---- on a worker
@@ -205,9 +237,12 @@ public final class DiskSpaceReserve {
      * @return whether there is room for some records besides the reserve
      */
     private boolean restore(boolean wasFull) throws IOException {
-        long room = options.segmentBytes() / 16;
+        deleted = false;
+        long room = minRoomBytes();
         long missing = isComplete() ? 0 : options.reserveBytes();
-        long usable = disk.usableBytes();
+        // The smaller reserve of an older release is overwritten, so its space counts as free.
+        long usable =
+                Math.min(disk.usableBytes(), missing + room) + (missing > 0 ? fileBytes() : 0);
         leftBytes = options.reserveBytes() - Math.max(0, missing - usable);
         if (usable < missing + room || (missing > 0 && !tryFill(path, missing))) {
             return false;
@@ -256,10 +291,27 @@ public final class DiskSpaceReserve {
         }
     }
 
+    private long fileBytes() throws IOException {
+        if (!exists()) {
+            return 0;
+        }
+        try (DiskFile file = disk.open(path)) {
+            return file.size();
+        }
+    }
+
+    /** Whether the file is there, so that its deletion would make room. */
+    public boolean exists() throws IOException {
+        return disk.exists(path);
+    }
+
     /** Deletes the reserve; returns false if there was none. */
     boolean release() throws IOException {
         boolean exists = disk.exists(path);
         disk.delete(path);
+        if (exists) {
+            deleted = true;
+        }
         disk.syncDirectory(options.directory());
         return exists;
     }

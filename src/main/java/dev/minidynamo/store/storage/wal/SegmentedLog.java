@@ -221,6 +221,7 @@ public final class SegmentedLog {
                 remaining -> {
                     int dropped = manifest.segments().size() - remaining.segments().size();
                     manifest = remaining;
+                    reserve.checkIfDeleted();
                     List<SegmentReader> obsolete = new ArrayList<>(readers.values());
                     obsolete.removeIf(reader -> reader.header().segment() >= remaining.firstId());
                     obsolete.forEach(reader -> readers.remove(reader.header().segment()));

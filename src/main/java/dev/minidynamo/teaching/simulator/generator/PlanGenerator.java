@@ -6,6 +6,7 @@ import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
 import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
 import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
+import static dev.minidynamo.teaching.simulator.FaultKind.SMALL_MEMORY;
 import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
@@ -56,7 +57,8 @@ public final class PlanGenerator {
                     MANUAL_BACKUP,
                     BACKUP_COPIED_OVER,
                     FORKED_FOLDER,
-                    FOLDER_DELETED);
+                    FOLDER_DELETED,
+                    SMALL_MEMORY);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 
@@ -107,6 +109,9 @@ public final class PlanGenerator {
      * added. They can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        if (seed >= UnequalNodesPlanGenerator.FIRST_SEED) {
+            return UnequalNodesPlanGenerator.of(seed, faultKinds);
+        }
         if (seed >= EarlyRemovalPlanGenerator.FIRST_SEED) {
             return EarlyRemovalPlanGenerator.of(seed, faultKinds);
         }
