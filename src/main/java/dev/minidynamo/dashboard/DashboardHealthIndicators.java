@@ -44,7 +44,9 @@ class DashboardHealthIndicators {
                 .withDetail("takesWrites", takesWrites(snapshot))
                 .withDetail(
                         "takesNewKeys",
-                        takesWrites(snapshot) && !snapshot.availability().refusesNewKeys())
+                        takesWrites(snapshot)
+                                && !snapshot.availability().refusesNewKeys()
+                                && !snapshot.availability().lacksRoomForHints())
                 .withDetail("readsEveryKey", snapshot.availability().readsEveryKey())
                 .build();
     }

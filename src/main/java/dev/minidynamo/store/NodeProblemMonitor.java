@@ -102,6 +102,7 @@ public final class NodeProblemMonitor {
         checkRing();
         checkCatchUp(repair);
         checkPeers(hints);
+        checkHintLimits(hints);
         notifyOfNew(earlier, failures, endListeners);
         notifyOfNew(failures, earlier, beginListeners);
     }
@@ -216,6 +217,25 @@ public final class NodeProblemMonitor {
                 String text = "Hints cannot be delivered to " + peer + " (" + why + ").";
                 add("hints for " + peer, LONG_MILLIS, target.delivered(), text);
             }
+        }
+    }
+
+    /** With more than N-W members down, some writes need the hint of a fallback. */
+    private void checkHintLimits(HintStatus hints) {
+        ClusterConfig config = ring.members().config();
+        List<NodeId> down =
+                ring.nodes().stream().filter(member -> !failureDetector.isUp(member)).toList();
+        List<NodeId> full = down.stream().filter(hints::isFullFor).toList();
+        if (!full.isEmpty()
+                && down.size() > config.n() - config.w()
+                && ring.nodes().size() > config.n()) {
+            add(
+                    "hint limit",
+                    0,
+                    "The hints for "
+                            + full
+                            + " are at their limit, so writes of some keys can fail; start these"
+                            + " nodes, or remove them from the ring.");
         }
     }
 

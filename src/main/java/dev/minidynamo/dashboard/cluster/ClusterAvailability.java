@@ -2,11 +2,15 @@ package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PreferenceList;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -89,6 +93,52 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
         return node.report().hasProblem(NodeProblem.CLOCK)
                 ? -1
                 : reached(node, writers).size() - snapshot.config().w();
+    }
+
+    /** Whether some writes fail only because the fallbacks have no room for more hints. */
+    public boolean lacksRoomForHints() {
+        return coordinators()
+                .anyMatch(node ->
+                        spareForWrites(node, writersOfNewKeys()) >= 0 && spareForNewKeys(node) < 0);
+    }
+
+    private int spareForNewKeys(NodeSnapshot node) {
+        int spare = spareForWrites(node, writersOfNewKeys());
+        if (snapshot.running()
+                .noneMatch(keeper ->
+                        keeper.report().hints().targets().stream()
+                                .anyMatch(HintStatus.Target::full))) {
+            return spare;
+        }
+        List<NodeId> reached = reached(node, writersOfNewKeys());
+        return spare
+                - snapshot.ring().preferenceLists().stream()
+                        .mapToInt(list -> refusingFallbacks(list, reached))
+                        .max()
+                        .orElse(0);
+    }
+
+    /**
+     * Counts the fallbacks that refuse the hint of a write. Each is asked once, as in a request.
+     */
+    private int refusingFallbacks(PreferenceList list, List<NodeId> reached) {
+        Deque<NodeId> missing = new ArrayDeque<>(list.owners());
+        missing.removeAll(reached);
+        int refusing = 0;
+        for (NodeId fallback : list.fallbacks()) {
+            if (reached.contains(fallback) && !missing.isEmpty()) {
+                NodeId owner = missing.remove();
+                if (snapshot.node(fallback.value())
+                        .orElseThrow()
+                        .report()
+                        .hints()
+                        .isFullFor(owner)) {
+                    missing.add(owner);
+                    refusing++;
+                }
+            }
+        }
+        return refusing;
     }
 
     /**
@@ -217,7 +267,7 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
     }
 
     private int spare(NodeSnapshot node, Set<Holders> holders) {
-        return Math.min(spareForWrites(node, writersOfNewKeys()), spareForReads(node, holders));
+        return Math.min(spareForNewKeys(node), spareForReads(node, holders));
     }
 
     /**

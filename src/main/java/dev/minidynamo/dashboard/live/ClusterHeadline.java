@@ -150,6 +150,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return snapshot.availability().takesWrites()
                 && snapshot.availability().refusingWrites().isEmpty()
                 && !snapshot.availability().refusesNewKeys()
+                && !snapshot.availability().lacksRoomForHints()
                 && snapshot.availability().readsEveryKey()
                 && !snapshot.availability().refusesDefaultRequests();
     }
@@ -165,6 +166,8 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
             failing.add("writes are refused");
         } else if (snapshot.availability().refusesNewKeys()) {
             failing.add("new keys are refused");
+        } else if (snapshot.availability().lacksRoomForHints()) {
+            failing.add("writes of some keys fail, because the hints are at their limit");
         } else if (!snapshot.availability().refusingWrites().isEmpty()) {
             failing.add(
                     "writes with W="

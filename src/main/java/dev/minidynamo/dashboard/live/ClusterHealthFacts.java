@@ -118,6 +118,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         if (snapshot.availability().refusesNewKeys()) {
             return "new keys refused";
         }
+        if (snapshot.availability().lacksRoomForHints()) {
+            return "some writes fail, hints at their limit";
+        }
         return snapshot.availability().refusingWrites().isEmpty()
                 ? "writes OK"
                 : "writes only through "
