@@ -171,7 +171,7 @@ final class StoreHistoryChecker {
                         || !removedEarly.get(key).isNewerThan(copy.version)
                         || destroyed.get(owner.index)
                         || monitor.forkMayPass(),
-                "P7",
+                "I5",
                 () ->
                         owner.id
                                 + " holds "
