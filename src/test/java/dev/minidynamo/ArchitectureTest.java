@@ -132,7 +132,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void thePictureInTheReadmeShowsTheSevenPackagesAndThoseOfTheStore() throws IOException {
+    void thePictureInTheManualShowsTheSevenPackagesAndThoseOfTheStore() throws IOException {
         String[] inStore =
                 SOURCES.resolve("dev/minidynamo/store")
                         .toFile()
