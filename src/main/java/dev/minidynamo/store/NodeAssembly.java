@@ -178,7 +178,7 @@ public class NodeAssembly {
     /** Returns a tree that follows the changes of the store. */
     public MerkleTree merkleTree(Ring ring, WalStore store) {
         MerkleTree tree = new MerkleTree(self, ring);
-        store.onChange(tree);
+        store.queries().onChange(tree);
         return tree;
     }
 

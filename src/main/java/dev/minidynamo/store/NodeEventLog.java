@@ -111,7 +111,7 @@ public final class NodeEventLog {
 
     void start() {
         mayAnswer = mayAnswerNow();
-        if (store.blank()) {
+        if (store.clockFile().blank()) {
             add("blank", "Began with an empty folder, and has not caught up yet.");
         }
         failureDetector.onChange(this::peerChanged);

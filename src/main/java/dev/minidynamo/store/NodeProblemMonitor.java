@@ -127,7 +127,7 @@ public final class NodeProblemMonitor {
                     0,
                     "The memory for keys is " + state + reaper.advice().forMemory() + ".");
         }
-        String snapshot = store.snapshotFailure();
+        String snapshot = store.upkeep().snapshotFailure();
         if (storage.log().spaceShort()) {
             add(
                     NodeProblem.DISK_SPACE,

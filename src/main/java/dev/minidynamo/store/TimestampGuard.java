@@ -239,6 +239,6 @@ public final class TimestampGuard implements VersionSource {
                     bound = next;
                 };
         long aliveMillis = Math.max(clock.wallMillis(), store.horizon().minAliveMillis());
-        store.persistClock(next, aliveMillis, written);
+        store.clockFile().persist(next, aliveMillis, written);
     }
 }

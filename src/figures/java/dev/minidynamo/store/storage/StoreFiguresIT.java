@@ -66,7 +66,7 @@ class StoreFiguresIT {
                         + " ns",
                 bytes, bytes - 24, nanos);
         report("index look-up: %.0f ns", lookUps(index, keys));
-        assertThat(index.entries).isEqualTo(keys);
+        assertThat(index.size()).isEqualTo(keys);
         assertThat(bytes - 24).isLessThanOrEqualTo(64);
         assertThat((double) index.bytes() / keys).isBetween(bytes, 1.1 * bytes);
     }
@@ -107,7 +107,7 @@ class StoreFiguresIT {
             recover(options, "from the log");
         }
         try (RealStoreFixture fixture = rig(options)) {
-            String sentence = fixture.await(fixture.store::snapshot);
+            String sentence = fixture.await(fixture.store.upkeep()::snapshot);
             report(
                     "%s It took %d ms.",
                     sentence, fixture.ask(WalStore::status).snapshot().tookMillis());
@@ -194,14 +194,16 @@ class StoreFiguresIT {
             for (int round = 0; round < 3; round++) {
                 long begin = System.nanoTime();
                 fixture.await((Consumer<Reply.Page> done) ->
-                        fixture.store.scan(
-                                new Request.Scan(
-                                                new byte[] {'u'},
-                                                RealStoreFixture.key(500_000),
-                                                100)
-                                        .toListKeys(),
-                                List.of(),
-                                done));
+                        fixture.store
+                                .queries()
+                                .scan(
+                                        new Request.Scan(
+                                                        new byte[] {'u'},
+                                                        RealStoreFixture.key(500_000),
+                                                        100)
+                                                .toListKeys(),
+                                        List.of(),
+                                        done));
                 report(
                         "a page of 100 among 1 million keys: %.1f ms",
                         (System.nanoTime() - begin) / 1e6);

@@ -57,12 +57,12 @@ class AdminController {
 
     @PostMapping("/snapshot")
     Map<String, Object> snapshot() {
-        return Map.of("outcome", loopCaller.await(store::snapshot));
+        return Map.of("outcome", loopCaller.await(store.upkeep()::snapshot));
     }
 
     @PostMapping("/compact")
     Map<String, Object> compact() {
-        return Map.of("outcome", loopCaller.await(store::compact));
+        return Map.of("outcome", loopCaller.await(store.upkeep()::compact));
     }
 
     @PostMapping("/hints")

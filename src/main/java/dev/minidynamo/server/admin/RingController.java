@@ -192,7 +192,7 @@ final class RingController {
             throw new ProblemException(409, String.valueOf(impossible.getMessage()));
         }
         int owned = node.ring().ownedBy(node.options().self()).cardinality();
-        double keysPerPartition = (double) node.store().liveKeys() / Math.max(1, owned);
+        double keysPerPartition = (double) node.store().queries().liveKeys() / Math.max(1, owned);
         List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keysPerPartition);
         if (!dryRun) {
             String refusal = loopCaller.await(answer -> node.ringChanges().change(next, answer));

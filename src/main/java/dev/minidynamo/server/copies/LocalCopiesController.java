@@ -10,7 +10,6 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.KeyFolderPage;
 import dev.minidynamo.store.storage.KeyFolderQuery;
-import dev.minidynamo.store.storage.KeyFolderScan;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -87,13 +86,10 @@ public final class LocalCopiesController {
     ResponseEntity<String> folders(
             @RequestBody KeyFolderQuery query, @RequestParam(defaultValue = "0") long since) {
         return this.<KeyFolderPage>read(done ->
-                new KeyFolderScan(
-                                node.environment().scheduler(),
-                                node.store().cells(),
-                                node.ring(),
-                                query,
-                                node.failureDetector().clusterMillis(),
-                                since)
+                node.store()
+                        .queries()
+                        .folderScan(
+                                node.ring(), query, node.failureDetector().clusterMillis(), since)
                         .run(done));
     }
 

@@ -70,7 +70,7 @@ final class LocalCopiesReader {
         boolean complete =
                 keys.stream().filter(key -> store.entry(key) != null).count() == store.entries();
         long hintsReceived = changes.hintsReceived();
-        LogSpaceMap layout = node.store().layout();
+        LogSpaceMap layout = node.store().upkeep().layout();
         StoreStatus.Start start = node.store().status().start();
         read(
                 keys,

@@ -115,7 +115,7 @@ public final class AntiEntropyHandler {
             if (!mayAnswer || (lostNothing && !tree.owned().get(partition))) {
                 entries.add(MerkleWalk.mark(leaf, lostNothing));
             }
-            for (MerkleLeafEntry entry : store.leaf(leaf)) {
+            for (MerkleLeafEntry entry : store.queries().leaf(leaf)) {
                 entries.add(new LeafEntry(entry.token(), entry.timestamp(), entry.hash()));
             }
         }

@@ -256,7 +256,7 @@ final class CatchUpLoop {
             phase = Phase.CONCLUDING;
             Runnable next =
                     () -> scheduler.after(horizon.isBehind() ? RETRY_MILLIS : 0, this::compareMore);
-            store.setSynchronised(false, () -> dropper.drop(next));
+            store.clockFile().setSynchronised(false, () -> dropper.drop(next));
         }
     }
 

@@ -238,7 +238,7 @@ final class OutdatedCellDropper {
 
         @Override
         public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
-            return store.writtenBefore(millis, fromLeaf, limit);
+            return store.queries().writtenBefore(millis, fromLeaf, limit);
         }
 
         @Override

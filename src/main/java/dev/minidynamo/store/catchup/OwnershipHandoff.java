@@ -88,7 +88,9 @@ final class OwnershipHandoff {
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
             if (notOwned.get(partition)
                     && ring.owners(partition).stream().allMatch(failureDetector::isUp)) {
-                store.leaf(leaf).stream().map(MerkleLeafEntry::token).forEach(tokens::add);
+                store.queries().leaf(leaf).stream()
+                        .map(MerkleLeafEntry::token)
+                        .forEach(tokens::add);
             }
         }
         progressed = false;

@@ -129,7 +129,7 @@ final class PartitionCatchUpTracker {
 
     /** Treats the partitions with damaged records as lost. */
     void markDamagedAsLost() {
-        markLost(partitionsOf(store.damagedLeaves()));
+        markLost(partitionsOf(store.damage().leaves()));
     }
 
     /** Adds the partitions that are new to this node, and removes those that it no longer owns. */
@@ -230,7 +230,7 @@ final class PartitionCatchUpTracker {
         if (writing || !outdated) {
             return;
         }
-        BitSet leaves = store.damagedLeaves();
+        BitSet leaves = store.damage().leaves();
         BitSet complete = PartitionSets.and(completeFile.known(), tree.owned());
         complete.andNot(partitionsOf(leaves));
         complete.andNot(toCopy);
@@ -239,7 +239,7 @@ final class PartitionCatchUpTracker {
         Runnable durable =
                 () -> {
                     writing = false;
-                    leaves.stream().forEach(store::damageRepaired);
+                    leaves.stream().forEach(store.damage()::markRepaired);
                     written.run();
                 };
         if (!earlierRings.hasAnyRing()) {

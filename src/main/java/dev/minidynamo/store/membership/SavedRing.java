@@ -36,7 +36,7 @@ public final class SavedRing {
         }
         Membership updated = saved.updatedBy(nodesFile);
         // A folder with a horizon is not from an earlier version, even if it has lost a file.
-        return hasAgreedQuorums(disk) || PurgeHorizon.isIn(disk, store)
+        return hasAgreedQuorums(disk) || PurgeHorizon.isIn(disk, store.log().directory())
                 ? updated
                 : updated.withQuorumsOf(nodesFile);
     }

@@ -46,7 +46,7 @@ public final class MerkleSyncFactory {
 
     /** Prepares a round; {@code wanted} decides which of the peer's newer entries are fetched. */
     public MerkleSync of(NodeId peer, BitSet partitions, Predicate<LeafEntry> wanted) {
-        MerkleWalk walk = new MerkleWalk(tree, peer, store::leaf, partitions);
+        MerkleWalk walk = new MerkleWalk(tree, peer, store.queries()::leaf, partitions);
         return new MerkleSync(
                 self,
                 peer,

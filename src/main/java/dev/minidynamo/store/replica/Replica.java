@@ -242,7 +242,7 @@ public final class Replica {
                 || (eligibility == ReadEligibility.CUT_OFF && store.restored())) {
             onReply.accept(MAY_NOT_ANSWER);
         } else {
-            store.scan(request, hints.logs().values(), onReply::accept);
+            store.queries().scan(request, hints.logs().values(), onReply::accept);
         }
     }
 

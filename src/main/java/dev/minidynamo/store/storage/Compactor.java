@@ -109,14 +109,14 @@ final class Compactor {
         if (!reserve.isShort()) {
             deleteLimitBytes = null;
         }
-        boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.entries == 0;
+        boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.size() == 0;
         if (!running && !log.isClosed() && worthIt && hasTooManyDeadBytes()) {
             start(false);
         }
     }
 
     private boolean hasTooManyDeadBytes() {
-        return isWorthCompacting(log.recordBytes() - index.liveBytes);
+        return isWorthCompacting(log.recordBytes() - index.liveBytes());
     }
 
     private boolean isWorthCompacting(long deadBytes) {
@@ -148,7 +148,7 @@ final class Compactor {
 
     /** Whether a full disk would get room by compaction, if so many more bytes were not needed. */
     boolean wouldMakeRoom(long removedBytes) {
-        long liveBytes = index.liveBytes - removedBytes;
+        long liveBytes = index.liveBytes() - removedBytes;
         long deadBytes = log.recordBytes() - liveBytes;
         return deadBytes >= reserve.missingBytes()
                 && isWorthCompacting(deadBytes)

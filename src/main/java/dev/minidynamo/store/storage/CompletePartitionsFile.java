@@ -23,14 +23,14 @@ public final class CompletePartitionsFile {
     CompletePartitionsFile(
             NodeEnvironment environment,
             DiskSpaceReserve reserve,
-            StoreOptions options,
+            String directory,
             BitSet atStart) {
         this.partitions = atStart;
         this.fileWriter =
                 new StateFileWriter(
                         environment,
                         reserve,
-                        file(environment.disk(), options.log().directory())::write,
+                        file(environment.disk(), directory)::write,
                         () -> partitions.toByteArray());
     }
 

@@ -1,6 +1,8 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,10 @@ final class DamagedLeafTracker {
         DamagedLeafTracker all = new DamagedLeafTracker();
         all.addUnknown(Long.MAX_VALUE, 0);
         return all;
+    }
+
+    static ChecksummedFile file(Disk disk, String directory) {
+        return new ChecksummedFile(disk, directory, "damage", MAGIC);
     }
 
     BitSet leaves() {

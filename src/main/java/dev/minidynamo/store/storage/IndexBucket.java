@@ -193,6 +193,10 @@ final class IndexBucket {
         return tokens.length * Long.BYTES + rows.length + keys.length;
     }
 
+    int size() {
+        return count;
+    }
+
     /** Moves the entry at {@code from}, and all entries after it, to {@code to}. */
     private void moveRows(int from, int to) {
         System.arraycopy(tokens, from, tokens, to, count - from);
@@ -292,7 +296,7 @@ final class IndexBucket {
             return has(SIBLINGS);
         }
 
-        /** See {@link WalStore#siblings}. */
+        /** See {@link StoreQueries#siblings}. */
         boolean isWorthPruning(long beforeMillis) {
             int vectorBytes = frameBytes() - valueBytes();
             boolean isLong = vectorBytes > 50 * SiblingsCodec.MIN_VERSION_BYTES;

@@ -112,7 +112,8 @@ final class IndexSnapshotFormat {
         }
     }
 
-    static byte[] tail(WriterIdTable writers, long entries) {
+    static byte[] tail(KeyIndex index, long entries) {
+        WriterIdTable writers = index.writers;
         int size = 16;
         for (WriterIdTable.Writer writer : writers.all()) {
             size += 5 + writer.node().value().length();
@@ -129,7 +130,7 @@ final class IndexSnapshotFormat {
     static void readTail(byte[] body, KeyIndex index) throws DamagedException {
         try {
             ByteBuffer in = ByteBuffer.wrap(body);
-            boolean fits = in.getInt() == END && in.getLong() == index.entries;
+            boolean fits = in.getInt() == END && in.getLong() == index.size();
             for (int left = in.getInt(); left > 0; left--) {
                 byte[] name = SiblingsCodec.bytes(in, in.get() & 0xff);
                 NodeId node = new NodeId(new String(name, StandardCharsets.UTF_8));

@@ -182,7 +182,7 @@ final class IndexSnapshotWriter {
 
     private void writeNextBlock() {
         if (leaf == KeyIndex.LEAVES) {
-            byte[] tail = IndexSnapshotFormat.tail(index.writers, writtenEntries);
+            byte[] tail = IndexSnapshotFormat.tail(index, writtenEntries);
             write(tail, () -> log.sync(this::publish));
             return;
         }
@@ -198,7 +198,7 @@ final class IndexSnapshotWriter {
         ByteBuffer out = ByteBuffer.allocate(size);
         for (int i = first; i < leaf; i++) {
             index.bucket(i).write(i, out);
-            writtenEntries += index.bucket(i).count;
+            writtenEntries += index.bucket(i).size();
         }
         write(out.array(), this::writeNextBlock);
     }

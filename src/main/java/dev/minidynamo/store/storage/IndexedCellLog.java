@@ -164,7 +164,7 @@ public final class IndexedCellLog {
                         && !(held.siblings() && held.deadSinceMillis() < deadBeforeMillis));
     }
 
-    /** Returns a page of the dead entries; see {@link WalStore#tombstones}. */
+    /** Returns a page of the dead entries; see {@link StoreQueries#tombstones}. */
     public IndexEntryPage deadEntries(long deadBeforeMillis, int fromLeaf, int limit) {
         return index.page(slot -> slot.deadSinceMillis() < deadBeforeMillis, fromLeaf, limit);
     }
@@ -200,7 +200,7 @@ public final class IndexedCellLog {
 
     /**
      * Returns a page of the entries that were written before {@code beforeMillis}. For the other
-     * parameters, see {@link WalStore#tombstones}.
+     * parameters, see {@link StoreQueries#tombstones}.
      */
     public IndexEntryPage page(long beforeMillis, int fromLeaf, int limit) {
         return beforeMillis <= oldestMillis()
@@ -229,7 +229,7 @@ public final class IndexedCellLog {
     }
 
     public long entries() {
-        return index.entries;
+        return index.size();
     }
 
     /**
@@ -242,12 +242,12 @@ public final class IndexedCellLog {
 
     /** Returns the number of entries that searches of the index have gone through so far. */
     public long entriesVisited() {
-        return index.entriesVisited;
+        return index.entriesVisited();
     }
 
     /** Returns the size of the live records and of those that are still being written, in bytes. */
     public long bytes() {
-        return index.liveBytes + writer.queuedBytes();
+        return index.liveBytes() + writer.queuedBytes();
     }
 
     public LogStatus status() {
@@ -257,7 +257,7 @@ public final class IndexedCellLog {
     /** Returns where the live records lie. The cost does not grow with the number of keys. */
     LogSpaceMap layout(LogPosition snapshotMark) {
         LogSpaceMapBuilder layout = new LogSpaceMapBuilder(log);
-        if (index.entries > MAX_LOCATED_RECORDS) {
+        if (index.size() > MAX_LOCATED_RECORDS) {
             layout.addSegments(index::liveBytesIn);
         } else {
             for (int leaf = index.nextLeaf(0);
@@ -267,7 +267,7 @@ public final class IndexedCellLog {
                         .forEach(slot -> layout.addRecord(slot.position(), slot.frameBytes()));
             }
         }
-        return layout.build(snapshotMark, index.entries);
+        return layout.build(snapshotMark, index.size());
     }
 
     /** Frees disk space if much of the log is no longer needed; see {@link Compactor}. */
@@ -275,7 +275,7 @@ public final class IndexedCellLog {
         compactor.runIfNeeded(fromBytes);
     }
 
-    /** Keeps the table of writers from growing; see {@link WriterIdTable#reuseAllBut}. */
+    /** Keeps the table of writers from growing; see {@link KeyIndex#reuseWriters}. */
     public void reuseWriters() {
         index.reuseWriters();
     }

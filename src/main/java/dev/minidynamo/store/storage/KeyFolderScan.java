@@ -46,13 +46,13 @@ public final class KeyFolderScan {
      */
     public KeyFolderScan(
             Scheduler scheduler,
-            IndexedCellLog log,
+            KeyIndex index,
             Ring ring,
             KeyFolderQuery query,
             long nowMillis,
             long sinceMillis) {
         this.scheduler = scheduler;
-        this.index = log.index();
+        this.index = index;
         this.ring = new Ring(ring);
         this.query = query;
         this.nowMillis = nowMillis;

@@ -52,14 +52,14 @@ final class KeyIndex {
     private @Nullable KeyOrder order;
 
     private long entryBytes;
-    long entries;
-    EntryTotals tombstones = EntryTotals.NONE;
+    private long entries;
+    private EntryTotals tombstones = EntryTotals.NONE;
 
     /** The total size of the log records that the index points at. */
-    long liveBytes;
+    private long liveBytes;
 
     /** The highest timestamp that any entry has ever had. */
-    long maxTimestamp;
+    private long maxTimestamp;
 
     /** The number of entries that searches have gone through; a measure of work for tests. */
     long entriesVisited;
@@ -94,6 +94,26 @@ final class KeyIndex {
 
     KeyOrder order() {
         return Objects.requireNonNull(order);
+    }
+
+    long size() {
+        return entries;
+    }
+
+    EntryTotals tombstones() {
+        return tombstones;
+    }
+
+    long liveBytes() {
+        return liveBytes;
+    }
+
+    long maxTimestamp() {
+        return maxTimestamp;
+    }
+
+    long entriesVisited() {
+        return entriesVisited;
     }
 
     /** Returns the size of the records in a segment at which entries point. */

@@ -47,7 +47,7 @@ final class KeyOrder {
         this.index = index;
         this.maxBlockKeys = maxBlockKeys;
         blocks.add(new Block(KeyRange.ALL.start()));
-        long values = index.entries - index.tombstones.entries();
+        long values = index.size() - index.tombstones().entries();
         List<Key> sample = sortedSample(values / (maxBlockKeys * 3 / 4) * SAMPLES_PER_BLOCK);
         for (int i = SAMPLES_PER_BLOCK; i < sample.size(); i += SAMPLES_PER_BLOCK) {
             blocks.add(new Block(sample.get(i).bytes()));

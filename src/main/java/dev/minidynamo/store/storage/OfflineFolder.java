@@ -85,7 +85,7 @@ public final class OfflineFolder {
         BitSet complete = read(completeFile, CompletePartitionsFile::decode);
         DamagedLeafTracker unrepaired =
                 read(
-                        StoreOpener.damageFile(disk, StoreOptions.DIRECTORY),
+                        DamagedLeafTracker.file(disk, StoreOptions.DIRECTORY),
                         DamagedLeafTracker::decode);
         if (unrepaired != null && unrepaired.count() > 0) {
             damage.add(StoreOptions.DIRECTORY + " has damage that its node had not repaired yet");

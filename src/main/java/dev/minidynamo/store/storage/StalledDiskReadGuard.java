@@ -26,7 +26,7 @@ final class StalledDiskReadGuard {
     private final SegmentedLog log;
     private final KeyIndex index;
     private final CellReader reader;
-    private final StateFileWriter clockFile;
+    private final ClockFile clockFile;
     private final Scheduler scheduler;
     private int stalledReads;
 
@@ -34,7 +34,7 @@ final class StalledDiskReadGuard {
             SegmentedLog log,
             KeyIndex index,
             CellReader reader,
-            StateFileWriter clockFile,
+            ClockFile clockFile,
             Scheduler scheduler) {
         this.log = log;
         this.index = index;

@@ -31,7 +31,7 @@ final class RemovalUrgency {
 
     private DeadEntryCost costAt(NodeId member) {
         return member.equals(self)
-                ? store.deadEntryCost()
+                ? store.upkeep().deadEntryCost()
                 : peerCosts.getOrDefault(member, DeadEntryCost.UNKNOWN);
     }
 

@@ -84,7 +84,7 @@ public final class TombstoneRequestHandler {
         if (early) {
             hiddenHints.replace(from, request.tombstones());
         }
-        BitSet damaged = store.damagedLeaves();
+        BitSet damaged = store.damage().leaves();
         List<Boolean> confirmed =
                 request.tombstones().stream()
                         .map(tombstone ->
@@ -100,7 +100,7 @@ public final class TombstoneRequestHandler {
         if (maySendOlder.test(key, version)) {
             return false;
         }
-        if (early && !store.mayHaveUnindexedRecord(key)) {
+        if (early && !store.damage().mayHaveUnindexedRecord(key)) {
             return !store.cells().holdsOlderThan(key, version, deadBeforeMillis.getAsLong());
         }
         IndexEntry held = store.entry(key);

@@ -77,7 +77,7 @@ final class VectorPruner {
                 scheduler,
                 leaf ->
                         running.getAsBoolean()
-                                ? store.siblings(graceBeganMillis, leaf, PAGE_SIZE)
+                                ? store.queries().siblings(graceBeganMillis, leaf, PAGE_SIZE)
                                 : IndexEntryPage.NONE,
                 (keys, next) -> Scheduler.forEach(keys, this::prune, next),
                 done);

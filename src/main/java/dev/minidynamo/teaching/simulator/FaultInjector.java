@@ -172,8 +172,8 @@ public final class FaultInjector {
 
     private static void compact(SimNode node) {
         if (node.node() != null && !node.paused()) {
-            node.node().store().snapshot(done -> {});
-            node.node().store().compact(done -> {});
+            node.node().store().upkeep().snapshot(done -> {});
+            node.node().store().upkeep().compact(done -> {});
         }
     }
 

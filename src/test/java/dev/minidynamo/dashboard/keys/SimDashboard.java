@@ -161,13 +161,13 @@ final class SimDashboard {
             SimNode simulated = story.machine(SimClusterSpec.index(shown.view().id()));
             Node node = simulated.node();
             KeyFolderScan scan =
-                    new KeyFolderScan(
-                            node.environment().scheduler(),
-                            node.store().cells(),
-                            node.ring(),
-                            ALL_KEYS,
-                            now(),
-                            CountContext.sinceMillis(snapshot));
+                    node.store()
+                            .queries()
+                            .folderScan(
+                                    node.ring(),
+                                    ALL_KEYS,
+                                    now(),
+                                    CountContext.sinceMillis(snapshot));
             pages.put(shown.id(), ask(simulated, scan::run));
             afterwards.put(shown.id(), SampleReports.of(node, SLOPPY));
         }

@@ -197,7 +197,7 @@ class LocalCopiesReaderTest {
             put("lunch", "soup");
         }
         assertThat(report().log().snapshotBytes()).isNull();
-        await(node().store()::snapshot);
+        await(node().store().upkeep()::snapshot);
         put("lunch", "fish");
         put("lunch", "cake");
         LogSpaceMap before = report().log();
@@ -211,7 +211,7 @@ class LocalCopiesReaderTest {
         assertThat(report().start().snapshotKeys()).isOne();
         assertThat(report().start().recovery().records()).isEqualTo(2);
 
-        await(node().store()::compact);
+        await(node().store().upkeep()::compact);
         LogSpaceMap after = report().log();
         assertThat(List.of(after.records(), after.replayRecords())).containsExactly(1L, 1L);
         assertThat(after.bytes()).isEqualTo(before.bytes() / 12);

@@ -91,7 +91,11 @@ public final class ResourceBoundsChecker {
             cluster.loop.at(
                     cluster.loop.nowNanos(),
                     node.process(),
-                    () -> node.node().store().compact(done -> compacting.remove(node.id.value())));
+                    () ->
+                            node.node()
+                                    .store()
+                                    .upkeep()
+                                    .compact(done -> compacting.remove(node.id.value())));
         }
         cluster.loop.runUntil(compacting::isEmpty, COMPACTION_MILLIS);
         InvariantViolation.check(

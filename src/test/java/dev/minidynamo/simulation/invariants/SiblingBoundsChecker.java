@@ -49,15 +49,16 @@ public final class SiblingBoundsChecker implements SimClusterListener {
     @Override
     public void opened(SimNode node, Node assembled) {
         WalStore store = assembled.store();
-        store.onChange((leaf, _, hash) -> {
-            if (hash != 0 && node.node() == assembled) {
-                for (Key key : byLeaf.getOrDefault(leaf, List.of())) {
-                    if (store.readNewest(key) instanceof Reply.Found(Siblings copy)) {
-                        unchecked.add(new Stored(node, key, copy));
+        store.queries()
+                .onChange((leaf, _, hash) -> {
+                    if (hash != 0 && node.node() == assembled) {
+                        for (Key key : byLeaf.getOrDefault(leaf, List.of())) {
+                            if (store.readNewest(key) instanceof Reply.Found(Siblings copy)) {
+                                unchecked.add(new Stored(node, key, copy));
+                            }
+                        }
                     }
-                }
-            }
-        });
+                });
     }
 
     public void afterEvent() {

@@ -114,7 +114,9 @@ final class StoreHistoryChecker {
     }
 
     void opened(SimNode node, Node running) {
-        running.store().onChange((leaf, before, after) -> changes.add(new Change(node, leaf)));
+        running.store()
+                .queries()
+                .onChange((leaf, before, after) -> changes.add(new Change(node, leaf)));
         for (Key key : cluster.keys) {
             staysGone(node, key, running.store().version(key));
             inspect(node, running, key);
@@ -142,7 +144,7 @@ final class StoreHistoryChecker {
     void sends(SimNode node) {
         spaceWasNeeded |=
                 node.opened() != null
-                        && node.opened().store().deadEntryCost() == DeadEntryCost.HIGH;
+                        && node.opened().store().upkeep().deadEntryCost() == DeadEntryCost.HIGH;
     }
 
     void removalOrdered(SimNode leader, Request.ReapTombstones request) {

@@ -81,7 +81,7 @@ final class VersionContentChecker {
         Key key = meta.key();
         Version version = meta.version();
         long token = key.token();
-        for (MerkleLeafEntry entry : running.store().leaf((int) (token >>> 48))) {
+        for (MerkleLeafEntry entry : running.store().queries().leaf((int) (token >>> 48))) {
             if (entry.token() == token) {
                 Contents now = new Contents(entry.hash(), meta.tombstone(), meta.deadSinceMillis());
                 Contents first = contents.get(key).putIfAbsent(version, now);

@@ -256,7 +256,7 @@ final class RepairMutants {
                 HintManager hints,
                 Transport transport,
                 FailureDetector failureDetector) {
-            store.setSynchronised(true, () -> {});
+            store.clockFile().setSynchronised(true, () -> {});
             environment.scheduler().execute(() -> {});
             return super.catchUpManager(ring, store, tree, hints, transport, failureDetector);
         }

@@ -74,7 +74,7 @@ public final class StoryCopies {
     /** Makes the folder of a running node look as if the node had last run this long ago. */
     public void backdateFolder(int node, long millis) {
         NodeTools.stopWritingTheClockFile(story.node(node));
-        story.node(node).store().persistClock(0, story.wallMillis() - millis, () -> {});
+        story.node(node).store().clockFile().persist(0, story.wallMillis() - millis, () -> {});
         story.waitFor(SYNC_MILLIS);
     }
 
@@ -124,9 +124,10 @@ public final class StoryCopies {
         for (int leaf = 0; leaf < MerkleTree.LEAVES; leaf++) {
             PreferenceList list = ring.preferenceList(leaf / MerkleTree.LEAVES_PER_PARTITION);
             List<MerkleLeafEntry> expected =
-                    store(SimClusterSpec.index(list.owners().getFirst())).leaf(leaf);
+                    store(SimClusterSpec.index(list.owners().getFirst())).queries().leaf(leaf);
             for (int node : nodes) {
                 if (!store(node)
+                        .queries()
                         .leaf(leaf)
                         .equals(list.isOwner(story.machine(node).id) ? expected : List.of())) {
                     return false;

@@ -93,7 +93,7 @@ class HintPrecedenceTest {
         hints.setPaused(stop);
 
         Node returned = story.node(N2);
-        story.waitUntil(() -> returned.store().liveKeys() == KEYS, minutes(1));
+        story.waitUntil(() -> returned.store().queries().liveKeys() == KEYS, minutes(1));
         long delivered = hints.status().targets().getFirst().delivered();
         long stillToCome = stop ? 0 : hints.status().count();
         assertThat(delivered + stillToCome + returned.antiEntropy().status().totalPulled())

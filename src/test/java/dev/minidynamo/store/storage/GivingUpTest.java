@@ -52,7 +52,7 @@ class GivingUpTest {
             own.apply("a", live(1, "given up"));
             own.fill(20, 10);
             List<String> compacted = new ArrayList<>();
-            own.store().compact(compacted::add);
+            own.store().upkeep().compact(compacted::add);
             for (int i = 0; i < step; i++) {
                 own.loop.runOne();
             }
@@ -103,7 +103,7 @@ class GivingUpTest {
                 own.loop.runOne();
             }
             List<String> written = new ArrayList<>();
-            own.store().snapshot(written::add);
+            own.store().upkeep().snapshot(written::add);
             own.loop.runUntil(() -> !outcomes.isEmpty() && !written.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.killProcess();

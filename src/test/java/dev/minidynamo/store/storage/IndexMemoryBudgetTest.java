@@ -17,7 +17,8 @@ class IndexMemoryBudgetTest {
 
     /** Opens the store anew, with memory for the keys that it has by then and no more. */
     private void openFull() {
-        fixture.options = fixture.options.withIndexBytes(fixture.store().memory().bytes());
+        fixture.options =
+                fixture.options.withIndexBytes(fixture.store().upkeep().space().indexBytes());
         fixture.killProcess();
         fixture.open();
     }

@@ -32,8 +32,7 @@ class KeyFolderScanTest {
 
     private KeyFolderPage scan(KeyFolderQuery query) {
         List<KeyFolderPage> pages = new ArrayList<>();
-        new KeyFolderScan(fixture.ports().scheduler(), fixture.store().cells(), ring, query, NOW, 0)
-                .run(pages::add);
+        fixture.store().queries().folderScan(ring, query, NOW, 0).run(pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
@@ -115,7 +114,7 @@ class KeyFolderScanTest {
                                 5,
                                 key.token(),
                                 StoreFixture.version(1).wallMillis(),
-                                fixture.store().cells().index().find(key).hash(),
+                                fixture.index().find(key).hash(),
                                 1));
         assertThat(page.rows())
                 .containsExactly(new KeyFolderPage.Row("f/", "f/lasting", NOW + 1, counted));
@@ -127,13 +126,9 @@ class KeyFolderScanTest {
         fixture.fill(20_000, 1);
         List<KeyFolderPage> pages = new ArrayList<>();
 
-        new KeyFolderScan(
-                        fixture.ports().scheduler(),
-                        fixture.store().cells(),
-                        ring,
-                        new KeyFolderQuery("", "", "", 1),
-                        NOW,
-                        0)
+        fixture.store()
+                .queries()
+                .folderScan(ring, new KeyFolderQuery("", "", "", 1), NOW, 0)
                 .run(pages::add);
 
         assertThat(pages).isEmpty();

@@ -75,6 +75,6 @@ class MergedSiblingsTest {
         fixture.disk.file(segment).flipBit(8L * 300);
         assertThat(fixture.apply("cart", added(2, 5))).isEqualTo(new Reply.Written());
         assertThat(fixture.read("cart")).isEqualTo("damaged");
-        assertThat(fixture.store().damagedLeaves().cardinality()).isEqualTo(1);
+        assertThat(fixture.store().damage().leaves().cardinality()).isEqualTo(1);
     }
 }

@@ -23,20 +23,20 @@ class NodeRecordsTest {
     @DisplayName(
             "P13: a blank directory draws an incarnation, and is blank until it has synchronised")
     void aRestartKeepsTheIncarnationAndALostDiskDrawsAnother() {
-        assertThat(fixture.store().blank()).isTrue();
+        assertThat(fixture.store().clockFile().blank()).isTrue();
         int first = fixture.store().incarnation();
         fixture.losePower();
-        assertThat(fixture.open().store().blank()).isTrue();
+        assertThat(fixture.open().store().clockFile().blank()).isTrue();
         assertThat(fixture.store().incarnation()).isEqualTo(first);
-        fixture.store().setSynchronised(true, () -> {});
+        fixture.store().clockFile().setSynchronised(true, () -> {});
         fixture.loop.runFor(1000);
         fixture.losePower();
-        assertThat(fixture.open().store().blank()).isFalse();
+        assertThat(fixture.open().store().clockFile().blank()).isFalse();
         fixture.process.end();
         fixture.disk.lose();
-        assertThat(fixture.open().store().blank()).isTrue();
+        assertThat(fixture.open().store().clockFile().blank()).isTrue();
         assertThat(fixture.store().incarnation()).isNotEqualTo(first);
-        assertThat(fixture.store().synchronised()).isFalse();
+        assertThat(fixture.store().clockFile().synchronised()).isFalse();
     }
 
     @Test
@@ -66,14 +66,14 @@ class NodeRecordsTest {
     @DisplayName("P8, P13: the clock's bound and the synchronised mark survive a power loss")
     void theClockRecordSurvivesAPowerLoss() {
         List<String> done = new ArrayList<>();
-        fixture.store().persistClock(77, 88, () -> done.add("clock"));
-        fixture.store().setSynchronised(true, () -> done.add("mark"));
+        fixture.store().clockFile().persist(77, 88, () -> done.add("clock"));
+        fixture.store().clockFile().setSynchronised(true, () -> done.add("mark"));
         fixture.loop.runUntil(() -> done.size() == 2, StoreFixture.MINUTE);
         fixture.losePower();
         fixture.open();
         assertThat(fixture.store().hlcFloor()).isEqualTo(77);
-        assertThat(fixture.store().lastAliveMillis()).isEqualTo(88);
-        assertThat(fixture.store().synchronised()).isTrue();
+        assertThat(fixture.store().clockFile().lastAliveMillis()).isEqualTo(88);
+        assertThat(fixture.store().clockFile().synchronised()).isTrue();
     }
 
     @Test
@@ -91,7 +91,9 @@ class NodeRecordsTest {
                             : null);
             long bound = version(1_000_000).timestamp();
             boolean[] durable = {false};
-            own.store().persistClock(bound, StoreFixture.START_MILLIS, () -> durable[0] = true);
+            own.store()
+                    .clockFile()
+                    .persist(bound, StoreFixture.START_MILLIS, () -> durable[0] = true);
             own.loop.runUntil(() -> durable[0], StoreFixture.MINUTE);
             own.losePower();
             own.open();

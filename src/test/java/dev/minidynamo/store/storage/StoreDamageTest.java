@@ -48,15 +48,15 @@ class StoreDamageTest {
         fixture.apply("a", live(5, "precious"));
         harm("precious");
         assertThat(fixture.read("a")).isEqualTo("damaged");
-        assertThat(fixture.store().damagedLeaves().get(leafOf("a"))).isTrue();
-        assertThat(fixture.store().leaf(leafOf("a"))).isEmpty();
+        assertThat(fixture.store().damage().leaves().get(leafOf("a"))).isTrue();
+        assertThat(fixture.store().queries().leaf(leafOf("a"))).isEmpty();
         assertThat(fixture.apply("a", live(4, "older")))
                 .isEqualTo(new Reply.Superseded(version(5)));
         assertThat(fixture.read("a")).isEqualTo("damaged");
         assertThat(fixture.apply("a", live(5, "precious"))).isEqualTo(new Reply.Written());
         assertThat(fixture.read("a")).isEqualTo("precious");
-        fixture.store().damageRepaired(leafOf("a"));
-        assertThat(fixture.store().damagedLeaves().isEmpty()).isTrue();
+        fixture.store().damage().markRepaired(leafOf("a"));
+        assertThat(fixture.store().damage().leaves().isEmpty()).isTrue();
         assertThat(fixture.read("a")).isEqualTo("precious");
     }
 
@@ -78,7 +78,7 @@ class StoreDamageTest {
         fixture.apply("a", live(5, "precious"));
         harm("precious");
         assertThat(fixture.read("a")).isEqualTo("damaged");
-        fixture.store().damageRepaired(leafOf("a"));
+        fixture.store().damage().markRepaired(leafOf("a"));
         assertThat(fixture.read("a")).isEqualTo("missing");
     }
 
@@ -98,11 +98,11 @@ class StoreDamageTest {
         assertThat(fixture.read("c")).isEqualTo("after it");
         fixture.apply("a", live(1, "late hint"));
         assertThat(fixture.read("a")).isEqualTo("damaged");
-        assertThat(fixture.store().damagedLeaves().cardinality()).isEqualTo(KeyIndex.LEAVES);
+        assertThat(fixture.store().damage().leaves().cardinality()).isEqualTo(KeyIndex.LEAVES);
 
         fixture.apply("a", live(2, "new value"));
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            fixture.store().damageRepaired(leaf);
+            fixture.store().damage().markRepaired(leaf);
         }
         assertThat(fixture.read("a")).isEqualTo("new value");
         assertThat(fixture.read("nothing")).isEqualTo("missing");
@@ -110,7 +110,7 @@ class StoreDamageTest {
         fixture.losePower();
         fixture.open();
         assertThat(fixture.read("a")).isEqualTo("new value");
-        assertThat(fixture.store().damagedLeaves().isEmpty()).isTrue();
+        assertThat(fixture.store().damage().leaves().isEmpty()).isTrue();
     }
 
     @Test
@@ -192,7 +192,7 @@ class StoreDamageTest {
         fixture.losePower();
         fixture.open();
         assertThat(fixture.read("k99")).isEqualTo("value of k99");
-        assertThat(fixture.store().liveKeys()).isEqualTo(400);
+        assertThat(fixture.store().queries().liveKeys()).isEqualTo(400);
     }
 
     @Test
@@ -299,15 +299,15 @@ class StoreDamageTest {
                         ? new IOException("Input/output error")
                         : null);
         assertThat(fixture.compact()).startsWith("Compacted");
-        assertThat(fixture.store().damagedLeaves().cardinality()).isPositive();
+        assertThat(fixture.store().damage().leaves().cardinality()).isPositive();
     }
 
     @Test
     @DisplayName("P11: a sector that cannot be read keeps no node from starting, in whatever file")
     void aSectorThatCannotBeReadKeepsNoNodeFromStarting() {
         fixture.apply("a", live(5, "precious"));
-        fixture.store().snapshot(done -> {});
-        fixture.store().setSynchronised(true, () -> {});
+        fixture.store().upkeep().snapshot(done -> {});
+        fixture.store().clockFile().setSynchronised(true, () -> {});
         fixture.loop.runFor(3_000);
         List<String> paths = fixture.disk.paths();
         assertThat(paths).contains("kv/0000000001.seg", "kv/manifest", "kv/snapshot", "node.json");
@@ -329,7 +329,7 @@ class StoreDamageTest {
     private void repair(String key, Cell cell) {
         fixture.apply(key, cell);
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            fixture.store().damageRepaired(leaf);
+            fixture.store().damage().markRepaired(leaf);
         }
     }
 

@@ -86,6 +86,10 @@ final class StoreFixture {
         return opened;
     }
 
+    KeyIndex index() {
+        return store().cells().index();
+    }
+
     void killProcess() {
         process.end();
         disk.killProcess();
@@ -160,11 +164,11 @@ final class StoreFixture {
     }
 
     String snapshot() {
-        return await(store()::snapshot);
+        return await(store().upkeep()::snapshot);
     }
 
     String compact() {
-        return await(store()::compact);
+        return await(store().upkeep()::compact);
     }
 
     private String await(Consumer<Consumer<String>> action) {

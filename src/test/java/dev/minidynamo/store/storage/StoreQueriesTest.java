@@ -32,7 +32,9 @@ class StoreQueriesTest {
 
     private Reply.Page scan(Key after, int limit) {
         List<Reply.Page> pages = new ArrayList<>();
-        fixture.store().scan(new Request.Scan(K, after, limit).toListKeys(), List.of(), pages::add);
+        fixture.store()
+                .queries()
+                .scan(new Request.Scan(K, after, limit).toListKeys(), List.of(), pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
@@ -116,12 +118,16 @@ class StoreQueriesTest {
         fixture.fill(50, 1);
         Map<Integer, Long> sums = new HashMap<>();
         fixture.store()
+                .queries()
                 .onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
         fixture.fill(80, 1000);
         fixture.apply("k3", tombstone(5000));
         fixture.giveUp("k3", version(5000));
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            long sum = fixture.store().leaf(leaf).stream().mapToLong(MerkleLeafEntry::hash).sum();
+            long sum =
+                    fixture.store().queries().leaf(leaf).stream()
+                            .mapToLong(MerkleLeafEntry::hash)
+                            .sum();
             assertThat(sums.getOrDefault(leaf, 0L)).isEqualTo(sum);
         }
     }
@@ -132,16 +138,16 @@ class StoreQueriesTest {
         long expiry = StoreFixture.START_MILLIS + 5000;
         Cell cell = new Cell.Live(version(1), new byte[1], Cell.DEFAULT_CONTENT_TYPE, expiry);
         fixture.apply("a", cell);
-        long before = fixture.store().leaf(leafOf("a")).getFirst().hash();
-        assertThat(fixture.store().tombstones(expiry, 0, 10).entries()).isEmpty();
+        long before = fixture.store().queries().leaf(leafOf("a")).getFirst().hash();
+        assertThat(fixture.store().queries().tombstones(expiry, 0, 10).entries()).isEmpty();
         fixture.loop.runFor(10_000);
-        IndexEntryPage page = fixture.store().tombstones(expiry + 1, 0, 10);
+        IndexEntryPage page = fixture.store().queries().tombstones(expiry + 1, 0, 10);
         for (int leaf = page.nextLeaf(); page.entries().isEmpty(); leaf = page.nextLeaf()) {
-            page = fixture.store().tombstones(expiry + 1, leaf, 10);
+            page = fixture.store().queries().tombstones(expiry + 1, leaf, 10);
         }
         assertThat(page.entries().getFirst())
                 .isEqualTo(new IndexEntry(key("a"), version(1), 1, expiry, false, false));
-        assertThat(fixture.store().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
+        assertThat(fixture.store().queries().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
         assertThat(before).isEqualTo(CellRecord.of(key("a"), cell).hash());
     }
 
@@ -155,10 +161,10 @@ class StoreQueriesTest {
         long inAMinute = StoreFixture.START_MILLIS + fixture.loop.nowMillis() + StoreFixture.MINUTE;
         fixture.apply(
                 "k1", new Cell.Live(version(9), new byte[1], Cell.DEFAULT_CONTENT_TYPE, inAMinute));
-        assertThat(fixture.store().liveKeys()).isEqualTo(3);
+        assertThat(fixture.store().queries().liveKeys()).isEqualTo(3);
         fixture.loop.runFor(2 * StoreFixture.MINUTE);
-        assertThat(fixture.store().liveKeys()).isEqualTo(2);
+        assertThat(fixture.store().queries().liveKeys()).isEqualTo(2);
         fixture.apply("k1", live(10, "x"));
-        assertThat(fixture.store().liveKeys()).isEqualTo(3);
+        assertThat(fixture.store().queries().liveKeys()).isEqualTo(3);
     }
 }

@@ -180,7 +180,7 @@ class WalStoreTest {
         fixture.fill(keys, 0);
         fixture.fill(keys / 4, keys);
         List<String> told = new ArrayList<>();
-        fixture.store().compact(told::add);
+        fixture.store().upkeep().compact(told::add);
         while (told.isEmpty()) {
             fixture.loop.runFor(1);
             fixture.apply("k" + keys / 2, live(2L * keys + fixture.loop.nowMillis(), "new"));
@@ -191,7 +191,7 @@ class WalStoreTest {
         assertThat(done.movedBytes()).isGreaterThan(1 << 20);
         fixture.losePower();
         fixture.open();
-        assertThat(fixture.store().liveKeys()).isEqualTo(keys);
+        assertThat(fixture.store().queries().liveKeys()).isEqualTo(keys);
         for (int i = 0; i < keys; i++) {
             assertThat(fixture.read("k" + i)).isEqualTo(i == keys / 2 ? "new" : "value of k" + i);
         }

@@ -48,7 +48,7 @@ class WriterIdTableTest {
             index.bucket(leaf).write(leaf, block);
             IndexSnapshotFormat.readBuckets(block.array(), read);
         }
-        IndexSnapshotFormat.readTail(IndexSnapshotFormat.tail(index.writers, index.entries), read);
+        IndexSnapshotFormat.readTail(IndexSnapshotFormat.tail(index, index.size()), read);
         put(read, 1_000, 70_000);
         assertThat(read.writers.all()).hasSize(70_000);
         assertThat(IntStream.rangeClosed(0, 1_000))
@@ -58,7 +58,7 @@ class WriterIdTableTest {
     @Test
     void aRunningStoreReusesTheNumbersOfReplacedWrites() {
         StoreFixture fixture = new StoreFixture(1).open();
-        KeyIndex index = fixture.store().cells().index();
+        KeyIndex index = fixture.index();
         fixture.apply("k0", StoreFixture.live(1, "v"));
         for (int i = 1; i < 3 * WriterIdTable.MIN_REUSE_AT; i++) {
             index.writers.numberOf(N1, -i);

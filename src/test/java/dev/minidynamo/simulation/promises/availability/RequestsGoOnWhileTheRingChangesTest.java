@@ -109,7 +109,7 @@ class RequestsGoOnWhileTheRingChangesTest {
         story.node(N1).gossip().onLeft(() -> left[0] = true);
         story.changeRing(N3, leaving(N1));
         story.waitUntil(() -> left[0], seconds(20));
-        assertThat(story.node(N1).store().isEmpty()).isTrue();
+        assertThat(story.node(N1).store().queries().isEmpty()).isTrue();
         assertThat(story.isSettled(N2, N3, N4)).isTrue();
         readAll(N2, N3, N4);
     }

@@ -162,7 +162,7 @@ class CartsOutliveBadDisksAndJoinsTest {
                 .isWritten();
         assertThat(held(N3).valueBytes()).isEqualTo(MEGABYTE);
         String[] compacted = {""};
-        story.node(N1).store().compact(outcome -> compacted[0] = outcome);
+        story.node(N1).store().upkeep().compact(outcome -> compacted[0] = outcome);
         story.waitUntil(() -> !compacted[0].isEmpty(), seconds(10));
     }
 

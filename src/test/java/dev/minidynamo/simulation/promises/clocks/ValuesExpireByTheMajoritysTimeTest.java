@@ -47,7 +47,7 @@ class ValuesExpireByTheMajoritysTimeTest {
     }
 
     private long count(int at) {
-        return story.node(at).store().liveKeys();
+        return story.node(at).store().queries().liveKeys();
     }
 
     @Test

@@ -103,7 +103,7 @@ class BackupsBringNoValueBackTest {
         story.snapshotNowAndRestoreAfter(N1, seconds(30));
         assertThat(story.delete(N2, KEY, w(3))).isWritten();
         story.waitFor(seconds(29.5));
-        assertThat(story.nodes()).allMatch(node -> story.node(node).store().isEmpty());
+        assertThat(story.nodes()).allMatch(node -> story.node(node).store().queries().isEmpty());
 
         story.killFor(N2, seconds(1));
         story.killFor(N1, seconds(1) + earlierMillis);

@@ -69,7 +69,8 @@ class EarlyRemovalIsSafeTest {
     }
 
     private boolean allAreEmpty() {
-        return story.nodes().stream().allMatch(node -> story.node(node).store().isEmpty());
+        return story.nodes().stream()
+                .allMatch(node -> story.node(node).store().queries().isEmpty());
     }
 
     private WriteOutcome put(String key, int bytes, long ttlMillis) {
@@ -283,7 +284,7 @@ class EarlyRemovalIsSafeTest {
                 to == N3 && request instanceof Request.Write ? RequestFate.LOST : RequestFate.SENT);
         story.delete(N1, KEY, w(2));
         story.waitFor(minutes(5));
-        assertThat(story.node(N3).store().liveKeys()).isOne();
+        assertThat(story.node(N3).store().queries().liveKeys()).isOne();
 
         story.decideFates(
                 (_, request) -> request instanceof Request.Read ? QUEUED : RequestFate.SENT);

@@ -72,7 +72,7 @@ class DisplacedValuesAreSetAsideTest {
     }
 
     private long ownKeys() {
-        return real.node(N1).store().liveKeys();
+        return real.node(N1).store().queries().liveKeys();
     }
 
     private long valuesSetAside() {

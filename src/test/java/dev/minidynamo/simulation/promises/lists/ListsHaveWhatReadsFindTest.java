@@ -168,7 +168,7 @@ class ListsHaveWhatReadsFindTest {
         story.waitFor(seconds(3));
         story.clientOf(N1).delete(cart, w(2).withContext(held.context()));
         story.waitFor(seconds(6));
-        assertThat(story.node(N3).store().liveKeys()).isEqualTo(1);
+        assertThat(story.node(N3).store().queries().liveKeys()).isEqualTo(1);
         assertThat(list(story, N3)).isEmpty();
     }
 

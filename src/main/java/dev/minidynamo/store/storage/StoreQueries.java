@@ -1,0 +1,101 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds and counts the keys of a store, for anti-entropy, lists and the removal of tombstones. It
+ * uses only the index, so it never waits for the disk.
+ */
+public final class StoreQueries {
+
+    private final IndexedCellLog cells;
+    private final KeyIndex index;
+    private final Scheduler scheduler;
+    private final LongSupplier expiryMillis;
+
+    StoreQueries(IndexedCellLog cells, Scheduler scheduler, LongSupplier expiryMillis) {
+        this.cells = cells;
+        this.index = cells.index();
+        this.scheduler = scheduler;
+        this.expiryMillis = expiryMillis;
+    }
+
+    /** Adds a listener. It is called now for every existing entry, and later for every change. */
+    public void onChange(IndexChangeListener listener) {
+        index.listen(listener);
+    }
+
+    /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
+    public List<MerkleLeafEntry> leaf(int leaf) {
+        return index.entries(leaf);
+    }
+
+    /**
+     * Returns a page of the cells that were deleted or expired before {@code deadBeforeMillis}.
+     *
+     * @param fromLeaf 0 for the first page, then the {@link IndexEntryPage#nextLeaf} of the last
+     *     page
+     * @param limit the approximate number of entries; a leaf is never split between pages
+     */
+    public IndexEntryPage tombstones(long deadBeforeMillis, int fromLeaf, int limit) {
+        return cells.deadEntries(deadBeforeMillis, fromLeaf, limit);
+    }
+
+    /**
+     * Returns a page of cells with siblings whose last write was before {@code beforeMillis}, or
+     * whose version vector may have more than 50 entries.
+     */
+    public IndexEntryPage siblings(long beforeMillis, int fromLeaf, int limit) {
+        return index.page(slot -> slot.isWorthPruning(beforeMillis), fromLeaf, limit);
+    }
+
+    /** Returns a page of all cells whose last write was before {@code millis}. */
+    public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
+        return index.page(slot -> slot.wallMillis() < millis, fromLeaf, limit);
+    }
+
+    /**
+     * Finds one page of the keys of a range for which this store or a log of hints has a value; see
+     * {@link KeyRangeScan}.
+     */
+    public void scan(
+            Request.ListKeys request, Collection<IndexedCellLog> hints, Consumer<Reply.Page> done) {
+        List<KeyIndex> indexes = new ArrayList<>(List.of(index));
+        hints.forEach(hintLog -> indexes.add(hintLog.index()));
+        new KeyRangeScan(scheduler, indexes, request, expiryMillis.getAsLong()).run(done);
+    }
+
+    /** Prepares a count of the keys by folder; see {@link KeyFolderScan}. */
+    public KeyFolderScan folderScan(
+            Ring ring, KeyFolderQuery query, long nowMillis, long sinceMillis) {
+        return new KeyFolderScan(scheduler, index, ring, query, nowMillis, sinceMillis);
+    }
+
+    public long liveKeys() {
+        return index.liveKeys(expiryMillis.getAsLong());
+    }
+
+    /** Whether the store has no key, not even a tombstone. */
+    public boolean isEmpty() {
+        return index.size() == 0;
+    }
+
+    /**
+     * Whether versions have passed a time, and most dead entries are tombstones, which age by their
+     * versions.
+     */
+    public boolean mayHaveMostlyDeletesAfter(long millis) {
+        return index.maxTimestamp() > Version.timestampOf(millis)
+                && 2 * index.tombstones().entries() > index.size() - liveKeys();
+    }
+}
