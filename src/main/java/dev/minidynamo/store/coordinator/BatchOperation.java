@@ -34,7 +34,7 @@ public final class BatchOperation {
     private static final int FIRST_READS = 4;
 
     private final List<BatchLine> lines;
-    private final QuorumCoordinator coordinator;
+    private final SingleKeyOperations coordinator;
     private final Consumer<OperationWindow.Operation> window;
     private final long maxBytes;
     private final Clock clock;
@@ -54,7 +54,7 @@ public final class BatchOperation {
 
     BatchOperation(
             List<BatchLine> lines,
-            QuorumCoordinator coordinator,
+            SingleKeyOperations coordinator,
             OperationWindow window,
             Clock clock,
             BatchListener listener) {

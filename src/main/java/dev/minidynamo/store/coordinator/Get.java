@@ -126,7 +126,7 @@ final class Get {
     }
 
     private ReplicaAnswersReport report() {
-        return ReplicaAnswersReport.of(quorums.strict(), replicas, readRound, writeRound);
+        return RequestRound.reportAll(quorums.strict(), replicas, readRound, writeRound);
     }
 
     // ---- 4. read repair

@@ -49,7 +49,7 @@ final class ListOperation {
     private final NodeId self;
     private final boolean withValues;
     private final OperationOptions options;
-    private final QuorumCoordinator coordinator;
+    private final SingleKeyOperations coordinator;
     private final Ring ring;
     private final Transport transport;
     private final FailureDetector failureDetector;
@@ -72,7 +72,7 @@ final class ListOperation {
             Request.ListKeys request,
             boolean withValues,
             OperationOptions options,
-            QuorumCoordinator coordinator,
+            SingleKeyOperations coordinator,
             Ring ring,
             Transport transport,
             FailureDetector failureDetector,

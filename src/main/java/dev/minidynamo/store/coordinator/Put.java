@@ -223,6 +223,6 @@ sealed class Put permits SiblingPut {
     }
 
     final ReplicaAnswersReport report() {
-        return ReplicaAnswersReport.of(quorums.strict(), replicas, readRound, writeRound);
+        return RequestRound.reportAll(quorums.strict(), replicas, readRound, writeRound);
     }
 }

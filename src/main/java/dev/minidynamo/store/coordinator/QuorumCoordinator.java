@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>All methods must be called on the event loop. They call their callbacks there too.
  */
-public class QuorumCoordinator {
+public class QuorumCoordinator implements SingleKeyOperations {
 
     /** How often the percentiles of the status begin anew, so that they show the present. */
     private static final long LATENCY_WINDOW_MILLIS = 5_000;
@@ -115,12 +115,14 @@ public class QuorumCoordinator {
     }
 
     /** Stores a value; {@code done} is called once, on the event loop. */
+    @Override
     public void put(
             Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         write(key, value, options, done);
     }
 
     /** Deletes a key, whether or not it holds a value. */
+    @Override
     public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
         write(key, null, options, done);
     }
@@ -164,6 +166,7 @@ public class QuorumCoordinator {
         put.start();
     }
 
+    @Override
     public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         RoundRunner runner = newRunner(options);
         Consumer<ReadOutcome> answer =
@@ -285,7 +288,7 @@ public class QuorumCoordinator {
         return new Reply.Found(versioned);
     }
 
-    /** Returns the time from which clients count their deadlines. */
+    @Override
     public long versionMillis() {
         return versionSource.versionMillis();
     }

@@ -2,8 +2,6 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.protocol.Reply;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 
 /**
@@ -16,25 +14,6 @@ import java.util.List;
  *     more replicas
  */
 public record ReplicaAnswersReport(boolean strict, Round asked, Round stored) {
-
-    /** Reports the rounds of a request; a round that did not take place is null. */
-    static ReplicaAnswersReport of(
-            boolean strict,
-            ReplicaSelector replicas,
-            @Nullable ReadRound read,
-            @Nullable WriteRound write) {
-        if (read == null && write == null) {
-            List<ReplicaAnswer> owners =
-                    replicas.participants().stream()
-                            .map(owner -> owner.report(owner.answer))
-                            .toList();
-            return new ReplicaAnswersReport(strict, new Round(0, owners), Round.NONE);
-        }
-        return new ReplicaAnswersReport(
-                strict,
-                read == null ? Round.NONE : read.report(),
-                write == null ? Round.NONE : write.report());
-    }
 
     /** One round, with the number of answers that it needed. */
     public record Round(int required, List<ReplicaAnswer> replicas) {

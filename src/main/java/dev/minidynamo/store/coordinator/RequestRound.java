@@ -4,6 +4,8 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -92,5 +94,27 @@ abstract sealed class RequestRound permits ReadRound, WriteRound {
             answers.add(node.report(answerOf(node)));
         }
         return new ReplicaAnswersReport.Round(needed, answers);
+    }
+
+    /** Reports the rounds of a request; a round that did not take place is null. */
+    static ReplicaAnswersReport reportAll(
+            boolean strict,
+            ReplicaSelector replicas,
+            @Nullable ReadRound read,
+            @Nullable WriteRound write) {
+        if (read == null && write == null) {
+            List<ReplicaAnswer> owners =
+                    replicas.participants().stream()
+                            .map(owner -> owner.report(owner.answer))
+                            .toList();
+            return new ReplicaAnswersReport(
+                    strict,
+                    new ReplicaAnswersReport.Round(0, owners),
+                    ReplicaAnswersReport.Round.NONE);
+        }
+        return new ReplicaAnswersReport(
+                strict,
+                read == null ? ReplicaAnswersReport.Round.NONE : read.report(),
+                write == null ? ReplicaAnswersReport.Round.NONE : write.report());
     }
 }
