@@ -3,7 +3,7 @@ package dev.minidynamo.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.api;
 
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.minidynamo.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,8 @@ package dev.minidynamo.api;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 
 /** How a read or write ended: the field {@code outcome} of an explanation or of an error. */
 public enum RequestOutcome {

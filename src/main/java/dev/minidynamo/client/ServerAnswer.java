@@ -6,7 +6,7 @@ import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.api.ValueTextDecoder;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 
 import org.jspecify.annotations.Nullable;
 

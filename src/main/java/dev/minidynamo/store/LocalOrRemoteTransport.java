@@ -15,7 +15,7 @@ import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.PurgeHorizon;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import java.util.HashMap;
 import java.util.List;

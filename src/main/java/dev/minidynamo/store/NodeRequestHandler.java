@@ -16,7 +16,7 @@ import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexMemoryBudget;
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
 import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 

@@ -1,15 +1,15 @@
 package dev.minidynamo.teaching;
 
-import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.simulator.SimCluster;

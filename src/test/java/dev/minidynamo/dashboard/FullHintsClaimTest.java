@@ -20,7 +20,7 @@ import dev.minidynamo.dashboard.live.ClusterHealthFacts;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.teaching.exercises.RuleExercise;
 import dev.minidynamo.teaching.exercises.VisitorRule;
 

@@ -8,6 +8,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.records.CellRecord;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SyncMode;

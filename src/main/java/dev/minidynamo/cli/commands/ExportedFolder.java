@@ -3,8 +3,8 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
-import dev.minidynamo.store.storage.OfflineFolder;
 import dev.minidynamo.store.storage.SetAsideFolder;
+import dev.minidynamo.store.storage.offline.OfflineFolder;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

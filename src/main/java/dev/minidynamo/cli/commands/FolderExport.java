@@ -1,13 +1,13 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.OfflineFolder;
-import dev.minidynamo.store.storage.OfflineFolderReader;
+import dev.minidynamo.store.storage.offline.OfflineFolder;
+import dev.minidynamo.store.storage.offline.OfflineFolderReader;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;

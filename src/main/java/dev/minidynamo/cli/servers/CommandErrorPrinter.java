@@ -4,7 +4,7 @@ import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.OperatingSystem;
 import dev.minidynamo.server.config.SpellingSuggester;
-import dev.minidynamo.store.storage.ForeignDirectoryException;
+import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootExceptionReporter;

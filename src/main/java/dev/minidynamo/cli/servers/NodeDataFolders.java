@@ -11,9 +11,9 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.OfflineFolder;
-import dev.minidynamo.store.storage.OfflineFolderReader;
-import dev.minidynamo.store.storage.RingFile;
+import dev.minidynamo.store.storage.offline.OfflineFolder;
+import dev.minidynamo.store.storage.offline.OfflineFolderReader;
+import dev.minidynamo.store.storage.state.RingFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,7 +6,7 @@ import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Key;
 
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.minidynamo.api.KeySource;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.client.bulk.KeyImport;
 import dev.minidynamo.client.bulk.RepeatedKeys;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 
 import java.io.IOException;
 import java.util.ArrayList;

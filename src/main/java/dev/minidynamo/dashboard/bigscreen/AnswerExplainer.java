@@ -12,7 +12,7 @@ import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.live.ValueLabel;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 
 import org.springframework.util.StringUtils;
 

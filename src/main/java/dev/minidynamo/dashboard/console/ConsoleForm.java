@@ -4,7 +4,7 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

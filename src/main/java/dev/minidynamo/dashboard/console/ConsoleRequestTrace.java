@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.api.KeyPlacement;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleResult.Row;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package dev.minidynamo.dashboard.keys;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.store.storage.KeyFolderPage.Tally;
 import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
 import java.util.Map;
 import java.util.Set;

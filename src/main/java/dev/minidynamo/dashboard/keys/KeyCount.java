@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.store.storage.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
 import java.util.Comparator;
 import java.util.HashMap;

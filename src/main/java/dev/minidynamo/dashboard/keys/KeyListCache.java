@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 

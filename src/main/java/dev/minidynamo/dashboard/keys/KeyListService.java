@@ -10,8 +10,8 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.KeyFolderPage;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.springframework.stereotype.Service;
 

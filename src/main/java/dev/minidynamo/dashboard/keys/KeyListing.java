@@ -8,9 +8,9 @@ import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.KeyFolderPage;
-import dev.minidynamo.store.storage.KeyFolderPage.Tally;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 

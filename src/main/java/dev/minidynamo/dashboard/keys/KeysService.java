@@ -20,7 +20,7 @@ import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.springframework.stereotype.Service;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.config;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;
 

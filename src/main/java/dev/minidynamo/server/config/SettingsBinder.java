@@ -1,6 +1,6 @@
 package dev.minidynamo.server.config;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.jspecify.annotations.Nullable;

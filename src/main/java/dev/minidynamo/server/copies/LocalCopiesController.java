@@ -8,8 +8,8 @@ import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.KeyFolderPage;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

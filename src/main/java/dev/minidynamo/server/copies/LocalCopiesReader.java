@@ -10,10 +10,10 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 
 import org.jspecify.annotations.Nullable;

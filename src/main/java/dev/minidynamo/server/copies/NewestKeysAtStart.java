@@ -2,9 +2,9 @@ package dev.minidynamo.server.copies;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexPageWalk;
 import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexPageWalk;
 
 import java.util.Comparator;
 import java.util.List;

@@ -8,8 +8,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
-import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.index.IndexEntry;
 
 import org.jspecify.annotations.Nullable;
 

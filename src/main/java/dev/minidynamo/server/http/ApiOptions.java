@@ -1,6 +1,6 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;

@@ -3,7 +3,7 @@ package dev.minidynamo.server.kv;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;

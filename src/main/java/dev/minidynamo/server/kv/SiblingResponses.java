@@ -4,7 +4,7 @@ import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;

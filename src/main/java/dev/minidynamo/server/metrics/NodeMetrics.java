@@ -3,7 +3,7 @@ package dev.minidynamo.server.metrics;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogStatus;

@@ -15,8 +15,8 @@ import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

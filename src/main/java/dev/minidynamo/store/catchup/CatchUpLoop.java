@@ -13,8 +13,8 @@ import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 

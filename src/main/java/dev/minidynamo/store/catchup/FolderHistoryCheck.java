@@ -8,7 +8,7 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.PurgeHorizon;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import java.util.List;
 import java.util.Map;

@@ -12,12 +12,12 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexEntryPage;
-import dev.minidynamo.store.storage.IndexPageWalk;
-import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.store.storage.SetAsideFolder;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
+import dev.minidynamo.store.storage.index.IndexPageWalk;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 

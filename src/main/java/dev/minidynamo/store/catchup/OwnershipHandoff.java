@@ -10,8 +10,8 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;

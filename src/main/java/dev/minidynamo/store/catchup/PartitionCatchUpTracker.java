@@ -6,8 +6,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.CompletePartitionsFile;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.state.CompletePartitionsFile;
 
 import java.util.BitSet;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EarlierRingsFile;
+import dev.minidynamo.store.storage.state.EarlierRingsFile;
 
 import java.util.ArrayList;
 import java.util.BitSet;

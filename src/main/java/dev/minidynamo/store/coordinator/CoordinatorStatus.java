@@ -1,5 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+
 import java.util.List;
 
 /**

@@ -1,5 +1,17 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.bulk.BatchLine;
+import dev.minidynamo.store.coordinator.bulk.BatchListener;
+import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.coordinator.bulk.ListOperation;
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.bulk.OperationWindow;
+import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

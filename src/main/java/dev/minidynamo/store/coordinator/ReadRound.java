@@ -1,6 +1,8 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

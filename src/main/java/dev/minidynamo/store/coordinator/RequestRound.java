@@ -1,6 +1,9 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 

@@ -1,5 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.BytesInFlight;
+import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;

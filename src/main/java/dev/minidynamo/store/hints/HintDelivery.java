@@ -14,8 +14,8 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
 
 import org.jspecify.annotations.Nullable;
 

@@ -17,9 +17,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.HintRecord;
-import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.records.HintRecord;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,11 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.storage.EarlierRingsFile;
-import dev.minidynamo.store.storage.PurgeHorizon;
-import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.state.EarlierRingsFile;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
+import dev.minidynamo.store.storage.state.RingFile;
 
 /** The ring in this node's data folder. A node uses an agreed ring only after it has saved it. */
 public final class SavedRing {

@@ -3,7 +3,7 @@ package dev.minidynamo.store.merkle;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexChangeListener;
+import dev.minidynamo.store.storage.index.IndexChangeListener;
 
 import java.util.BitSet;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.MerkleLeafEntry;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;

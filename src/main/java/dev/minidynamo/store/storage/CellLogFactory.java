@@ -2,6 +2,10 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.index.WritesPerSecond;
+import dev.minidynamo.store.storage.records.CellRecord;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogOpenRequest;
 import dev.minidynamo.store.storage.wal.LogOptions;

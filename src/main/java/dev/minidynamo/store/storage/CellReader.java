@@ -4,8 +4,11 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.store.storage.IndexBucket.Slot;
-import dev.minidynamo.store.storage.KeyIndex.Place;
+import dev.minidynamo.store.storage.index.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.index.KeyIndex.Place;
+import dev.minidynamo.store.storage.records.CellRecord;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import org.jspecify.annotations.Nullable;

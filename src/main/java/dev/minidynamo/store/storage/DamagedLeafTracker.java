@@ -1,7 +1,8 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Disk;
-import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.store.storage.wal.ChecksummedFile;
 
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import java.util.BitSet;
  * after the damage was found are not reliable either, until {@link #clear} is called for their
  * leaf.
  */
-final class DamagedLeafTracker {
+public final class DamagedLeafTracker {
 
     static final int MAGIC = 0x4d444447; // MDDG
 
@@ -37,7 +38,7 @@ final class DamagedLeafTracker {
         return all;
     }
 
-    static ChecksummedFile file(Disk disk, String directory) {
+    public static ChecksummedFile file(Disk disk, String directory) {
         return new ChecksummedFile(disk, directory, "damage", MAGIC);
     }
 
@@ -45,7 +46,7 @@ final class DamagedLeafTracker {
         return (BitSet) leaves.clone();
     }
 
-    int count() {
+    public int count() {
         return leaves.cardinality();
     }
 
@@ -102,7 +103,7 @@ final class DamagedLeafTracker {
                 .array();
     }
 
-    static @Nullable DamagedLeafTracker decode(byte[] body) {
+    public static @Nullable DamagedLeafTracker decode(byte[] body) {
         if (body.length < 16 || body.length > 16 + KeyIndex.LEAVES / Byte.SIZE) {
             return null;
         }

@@ -5,6 +5,8 @@ import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.storage.index.IndexSnapshotFormat;
+import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 

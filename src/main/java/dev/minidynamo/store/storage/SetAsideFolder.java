@@ -4,6 +4,9 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.storage.offline.OfflineFolderReader;
+import dev.minidynamo.store.storage.records.CellRecord;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.StandaloneSegment;
 

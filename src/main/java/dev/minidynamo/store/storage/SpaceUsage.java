@@ -1,6 +1,7 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.protocol.DeadEntryCost;
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
 
 /**
  * The memory and the disk space of a store, and the part of them that <b>dead entries</b> take:

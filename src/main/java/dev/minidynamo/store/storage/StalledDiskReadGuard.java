@@ -1,8 +1,10 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.IndexBucket.Slot;
-import dev.minidynamo.store.storage.KeyIndex.Place;
+import dev.minidynamo.store.storage.index.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.index.KeyIndex.Place;
+import dev.minidynamo.store.storage.state.ClockFile;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import java.util.List;

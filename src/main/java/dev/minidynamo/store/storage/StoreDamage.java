@@ -1,7 +1,10 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.IndexBucket.Slot;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.state.StateFileWriter;
 
 import java.util.BitSet;
 

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.records.CellRecord;
 import dev.minidynamo.store.storage.wal.LogOptions;
 
 /**
@@ -10,7 +11,7 @@ import dev.minidynamo.store.storage.wal.LogOptions;
  * @param indexBytes the maximum memory for all keys together, those of hints included
  * @param minFreeDiskBytes with no more free space than this, the disk is nearly full; 0 if this is
  *     not checked
- * @param maxBlockKeys the number of keys above which a block of the {@link KeyOrder} is split
+ * @param maxBlockKeys the number of keys above which a block of the {@code KeyOrder} is split
  */
 public record StoreOptions(
         String cluster,
@@ -22,7 +23,7 @@ public record StoreOptions(
         int maxBlockKeys) {
 
     /** The directory of the store in the data folder. */
-    static final String DIRECTORY = "kv";
+    public static final String DIRECTORY = "kv";
 
     /** Two segments: a compaction on a full disk copies into one, and deletes use the other. */
     private static final long RESERVE_BYTES = 64 << 20;

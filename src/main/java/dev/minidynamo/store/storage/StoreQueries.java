@@ -5,6 +5,13 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.index.IndexChangeListener;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderScan;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.index.KeyRangeScan;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 
 import java.util.ArrayList;
 import java.util.Collection;

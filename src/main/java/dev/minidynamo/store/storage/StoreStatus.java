@@ -1,5 +1,6 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
 import dev.minidynamo.store.storage.wal.LogStatus;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
 

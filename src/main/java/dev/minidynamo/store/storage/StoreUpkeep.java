@@ -2,6 +2,8 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.DeadEntryCost;
+import dev.minidynamo.store.storage.index.EntryTotals;
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 

@@ -8,7 +8,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.PurgeHorizon;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 
 import java.util.ArrayList;

@@ -13,10 +13,10 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
-import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 

@@ -13,10 +13,10 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexEntryPage;
-import dev.minidynamo.store.storage.IndexPageWalk;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
+import dev.minidynamo.store.storage.index.IndexPageWalk;
 import dev.minidynamo.store.version.CellMerge;
 
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;

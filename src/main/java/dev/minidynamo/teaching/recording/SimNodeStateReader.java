@@ -5,7 +5,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;

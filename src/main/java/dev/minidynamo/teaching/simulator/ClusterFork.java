@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Key;
 
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.minidynamo.client.ScriptedCluster.Release;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyDeletion;
 import dev.minidynamo.client.bulk.KeyImport;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 
 import java.io.IOException;

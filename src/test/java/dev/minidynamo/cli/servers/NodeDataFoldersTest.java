@@ -9,8 +9,8 @@ import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.store.storage.state.RingFile;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.dashboard.keys.KeyListCache.State;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,9 +16,9 @@ import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.KeyFolderPage;
-import dev.minidynamo.store.storage.KeyFolderPage.Tally;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

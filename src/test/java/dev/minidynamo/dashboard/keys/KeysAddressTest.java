@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodeEnvironment;

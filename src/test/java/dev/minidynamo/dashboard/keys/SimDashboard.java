@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.keys;
 
 import static dev.minidynamo.simulation.story.StoryTerms.N1;
 import static dev.minidynamo.simulation.story.StoryTerms.millis;
-import static dev.minidynamo.store.coordinator.QuorumMode.SLOPPY;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.NodeClient;
@@ -27,9 +27,9 @@ import dev.minidynamo.server.copies.SimCopiesRoute;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.KeyFolderPage;
-import dev.minidynamo.store.storage.KeyFolderQuery;
-import dev.minidynamo.store.storage.KeyFolderScan;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderScan;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.RawHttp;
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

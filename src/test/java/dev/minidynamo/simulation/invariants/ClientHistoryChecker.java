@@ -1,16 +1,16 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.BatchListener;
-import dev.minidynamo.store.coordinator.BatchOperation;
-import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ReplicaAnswer;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.bulk.BatchListener;
+import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -7,7 +7,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;

@@ -3,8 +3,8 @@ package dev.minidynamo.simulation.invariants;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.store.storage.OfflineFolder;
-import dev.minidynamo.store.storage.OfflineFolderReader;
+import dev.minidynamo.store.storage.offline.OfflineFolder;
+import dev.minidynamo.store.storage.offline.OfflineFolderReader;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
 

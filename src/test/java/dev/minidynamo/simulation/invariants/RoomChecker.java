@@ -2,9 +2,9 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;

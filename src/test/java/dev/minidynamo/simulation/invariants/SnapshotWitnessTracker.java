@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.PlanQueries;

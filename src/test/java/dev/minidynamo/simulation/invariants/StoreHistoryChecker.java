@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;

@@ -1,10 +1,10 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ring.Ring;
@@ -56,7 +56,7 @@ class ForwardingCoordinator extends QuorumCoordinator {
     public void get(
             Key key,
             OperationOptions options,
-            Consumer<dev.minidynamo.store.coordinator.ReadOutcome> done) {
+            Consumer<dev.minidynamo.store.coordinator.operation.ReadOutcome> done) {
         real.get(key, options, done);
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulation.story;
 
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 
 import org.assertj.core.api.AbstractObjectAssert;
 import org.assertj.core.api.Assertions;

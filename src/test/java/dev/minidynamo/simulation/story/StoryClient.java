@@ -1,16 +1,16 @@
 package dev.minidynamo.simulation.story;
 
 import dev.minidynamo.simulation.invariants.StoryMonitor;
-import dev.minidynamo.store.coordinator.BatchLine;
-import dev.minidynamo.store.coordinator.BatchListener;
-import dev.minidynamo.store.coordinator.BatchOperation;
-import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.bulk.BatchLine;
+import dev.minidynamo.store.coordinator.bulk.BatchListener;
+import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;

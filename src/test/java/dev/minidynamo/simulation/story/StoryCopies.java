@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimFile;
 

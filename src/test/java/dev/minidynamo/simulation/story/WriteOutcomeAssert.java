@@ -1,6 +1,6 @@
 package dev.minidynamo.simulation.story;
 
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 
 import org.assertj.core.api.AbstractObjectAssert;
 

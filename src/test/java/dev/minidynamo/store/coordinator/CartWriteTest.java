@@ -4,6 +4,7 @@ import static dev.minidynamo.store.coordinator.CoordinatorFixture.FAILED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

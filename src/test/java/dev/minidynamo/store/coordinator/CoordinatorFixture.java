@@ -2,6 +2,12 @@ package dev.minidynamo.store.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -31,9 +37,9 @@ import java.util.function.Predicate;
  * A coordinator whose requests to the replicas of one key wait until the test answers them. The
  * nodes are named by their places in the key's preference list; the coordinator is the last one.
  */
-final class CoordinatorFixture implements Transport {
+public final class CoordinatorFixture implements Transport {
 
-    static final Key KEY = Key.utf8("k");
+    public static final Key KEY = Key.utf8("k");
     private static final long NOW_MILLIS = 1_000_000;
 
     private record Sent(NodeId to, Request request, Consumer<Reply> onReply) {}
@@ -44,19 +50,19 @@ final class CoordinatorFixture implements Transport {
     private final List<Runnable> timers = new ArrayList<>();
     private long nanos;
     private final Ring ring;
-    final QuorumCoordinator coordinator;
+    public final QuorumCoordinator coordinator;
 
     /** Whether the coordinator has yet to store a bound for its timestamps. */
     boolean diskHangs;
 
     WriteOutcome written;
-    ReadOutcome read;
-    ListOutcome listed;
+    public ReadOutcome read;
+    public ListOutcome listed;
 
     /**
      * @param siblings the prefixes of keys that keep siblings
      */
-    CoordinatorFixture(int nodes, int n, int r, int w, String... siblings) {
+    public CoordinatorFixture(int nodes, int n, int r, int w, String... siblings) {
         List<ClusterConfig.Member> members = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             members.add(new ClusterConfig.Member(new NodeId("n" + i), "127.0.0.1:" + i, "", null));
@@ -212,31 +218,31 @@ final class CoordinatorFixture implements Transport {
         coordinator.put(KEY, value, new OperationOptions(w, mode, 1_000), o -> written = o);
     }
 
-    void get(int r, QuorumMode mode) {
+    public void get(int r, QuorumMode mode) {
         coordinator.get(KEY, new OperationOptions(r, mode, 1_000), o -> read = o);
     }
 
-    void list(int limit) {
+    public void list(int limit) {
         list(new Request.ListKeys(KeyRange.ALL, false, limit));
     }
 
-    void list(Request.ListKeys request) {
+    public void list(Request.ListKeys request) {
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         coordinator.list(request, options, o -> listed = o);
     }
 
     // ---- what the nodes do
 
-    NodeId id(int place) {
+    public NodeId id(int place) {
         return order.get(place);
     }
 
-    void down(int place) {
+    public void down(int place) {
         down.add(order.get(place));
     }
 
     /** Lets so much time pass that a node which was asked counts as silent. */
-    void silence() {
+    public void silence() {
         nanos += 400_000_000;
         List<Runnable> due = List.copyOf(timers);
         timers.clear();
@@ -284,12 +290,12 @@ final class CoordinatorFixture implements Transport {
     }
 
     /** Answers the question for a page of keys. */
-    void lists(int place, Reply reply) {
+    public void lists(int place, Reply reply) {
         lists(place, 0, reply);
     }
 
     /** Lists the keys of a node that still has to copy so many partitions. */
-    void lists(int place, int pending, Reply reply) {
+    public void lists(int place, int pending, Reply reply) {
         answer(
                 place,
                 reply instanceof Reply.Page page
@@ -299,7 +305,7 @@ final class CoordinatorFixture implements Transport {
     }
 
     /** Like {@link #lists(int, int, Reply)}, with the messages of an older release. */
-    void listsAsOlderRelease(int place, int pending, Reply reply) {
+    public void listsAsOlderRelease(int place, int pending, Reply reply) {
         lists(place, new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, ""));
         Reply progress = new Reply.SharedRing(ring.members(), pending, 0, 0);
         answer(place, progress, request -> request instanceof Request.ShareRing);
@@ -307,7 +313,7 @@ final class CoordinatorFixture implements Transport {
     }
 
     /** Answers the read of a key that a node was sent. */
-    void reads(int place, String key, Reply reply) {
+    public void reads(int place, String key, Reply reply) {
         answer(
                 place,
                 reply,
@@ -345,11 +351,11 @@ final class CoordinatorFixture implements Transport {
                         version(atMillis), new byte[bytes], Cell.DEFAULT_CONTENT_TYPE, Cell.NEVER));
     }
 
-    static Version version(long atMillis) {
+    public static Version version(long atMillis) {
         return new Version(Version.timestampOf(atMillis), new NodeId("n1"), 7);
     }
 
-    static final Reply FAILED = new Reply.Failed(Reply.Failure.TIMEOUT, "");
-    static final Reply NOT_SYNCHRONISED =
+    public static final Reply FAILED = new Reply.Failed(Reply.Failure.TIMEOUT, "");
+    public static final Reply NOT_SYNCHRONISED =
             new Reply.Refused(Reply.Reason.NOT_SYNCHRONISED, "it lost its disk");
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import dev.minidynamo.store.storage.HintRecord;
+import dev.minidynamo.store.storage.records.HintRecord;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.Test;

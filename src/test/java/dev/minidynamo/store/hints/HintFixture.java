@@ -19,7 +19,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.CellLogFactory;
-import dev.minidynamo.store.storage.IndexMemoryBudget;
+import dev.minidynamo.store.storage.index.IndexMemoryBudget;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;

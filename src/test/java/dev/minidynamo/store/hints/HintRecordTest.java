@@ -9,8 +9,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.storage.CellRecord;
-import dev.minidynamo.store.storage.HintRecord;
+import dev.minidynamo.store.storage.records.CellRecord;
+import dev.minidynamo.store.storage.records.HintRecord;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

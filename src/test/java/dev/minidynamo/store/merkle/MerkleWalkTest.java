@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.MerkleLeafEntry;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 

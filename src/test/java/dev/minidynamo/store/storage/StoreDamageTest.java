@@ -11,6 +11,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;

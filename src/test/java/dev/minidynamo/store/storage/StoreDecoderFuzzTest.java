@@ -6,6 +6,12 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.storage.index.IndexSnapshotFormat;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.records.CellRecord;
+import dev.minidynamo.store.storage.state.ClockFileContent;
+import dev.minidynamo.store.storage.state.CompletePartitionsFile;
+import dev.minidynamo.store.storage.state.NodeIdentityFile;
 import dev.minidynamo.store.storage.wal.ChecksummedFile.DamagedException;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.teaching.simulator.SimDisk;

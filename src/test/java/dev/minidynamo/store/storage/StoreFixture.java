@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimLoop;
@@ -24,29 +25,29 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A store on a simulated disk, for tests: opens, writes, dies and opens again. */
-final class StoreFixture {
+public final class StoreFixture {
 
-    static final long MINUTE = 60_000;
+    public static final long MINUTE = 60_000;
     static final NodeId NODE = new NodeId("n1");
-    static final long START_MILLIS = 1_700_000_000_000L;
+    public static final long START_MILLIS = 1_700_000_000_000L;
 
-    final SimLoop loop = new SimLoop();
-    final SimDisk disk;
+    public final SimLoop loop = new SimLoop();
+    public final SimDisk disk;
     final SimRandom random;
-    final List<String> fatal = new ArrayList<>();
+    public final List<String> fatal = new ArrayList<>();
     final List<String> progress = new ArrayList<>();
-    StoreOptions options =
+    public StoreOptions options =
             StoreOptions.defaults("test", NODE)
                     .withLog(
                             LogOptions.defaults("kv", 1)
                                     .withSegments(8192, 1024)
                                     .withReserve(16 << 10))
                     .withMaintenance(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
-    SimProcess process = new SimProcess();
-    @Nullable WalStore store;
-    @Nullable IOException refused;
+    public SimProcess process = new SimProcess();
+    public @Nullable WalStore store;
+    public @Nullable IOException refused;
 
-    StoreFixture(long seed) {
+    public StoreFixture(long seed) {
         this(new SimDisk(new SimRandom(seed)), seed);
     }
 
@@ -56,7 +57,7 @@ final class StoreFixture {
     }
 
     /** Opens the store; {@link #store} stays null if it refuses or the process dies. */
-    StoreFixture open() {
+    public StoreFixture open() {
         process = new SimProcess();
         fatal.clear();
         progress.clear();
@@ -67,7 +68,7 @@ final class StoreFixture {
         return this;
     }
 
-    NodeEnvironment ports() {
+    public NodeEnvironment ports() {
         return SimPorts.of(
                 loop,
                 process,
@@ -78,7 +79,7 @@ final class StoreFixture {
                 progress::add);
     }
 
-    WalStore store() {
+    public WalStore store() {
         WalStore opened = store;
         if (opened == null) {
             throw new AssertionError("the store is not open: " + refused);
@@ -86,29 +87,29 @@ final class StoreFixture {
         return opened;
     }
 
-    KeyIndex index() {
+    public KeyIndex index() {
         return store().cells().index();
     }
 
-    void killProcess() {
+    public void killProcess() {
         process.end();
         disk.killProcess();
     }
 
-    void losePower() {
+    public void losePower() {
         process.end();
         disk.losePower();
     }
 
-    static Key key(String text) {
+    public static Key key(String text) {
         return Key.utf8(text);
     }
 
-    static Version version(long counter) {
+    public static Version version(long counter) {
         return new Version(Version.timestampOf(START_MILLIS) + counter, NODE, 7);
     }
 
-    static Cell.Live live(long counter, String value) {
+    public static Cell.Live live(long counter, String value) {
         return new Cell.Live(
                 version(counter),
                 value.getBytes(StandardCharsets.UTF_8),
@@ -116,12 +117,12 @@ final class StoreFixture {
                 Cell.NEVER);
     }
 
-    static Cell.Tombstone tombstone(long counter) {
+    public static Cell.Tombstone tombstone(long counter) {
         return new Cell.Tombstone(version(counter));
     }
 
     /** Applies a cell and waits; null if no answer comes. */
-    @Nullable Reply apply(String key, Cell cell) {
+    public @Nullable Reply apply(String key, Cell cell) {
         List<Reply> results = new ArrayList<>();
         store().apply(key(key), cell, results::add);
         loop.runUntil(() -> !results.isEmpty() || process.ended(), MINUTE);
@@ -129,7 +130,7 @@ final class StoreFixture {
     }
 
     /** Gives up what is held for a key; whether it was this version. */
-    boolean giveUp(String key, Version version) {
+    public boolean giveUp(String key, Version version) {
         List<Boolean> gone = new ArrayList<>();
         store().remove(key(key), version, gone::add);
         loop.runUntil(() -> !gone.isEmpty() || process.ended(), MINUTE);
@@ -137,7 +138,7 @@ final class StoreFixture {
     }
 
     /** Applies cells {@code k0, k1, …} at once and waits for all. */
-    void fill(int count, long counter) {
+    public void fill(int count, long counter) {
         List<Reply> results = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             store().apply(key("k" + i), live(counter + i, "value of k" + i), results::add);
@@ -146,7 +147,7 @@ final class StoreFixture {
     }
 
     /** The value read, or "missing", "deleted" or "damaged". */
-    String read(String key) {
+    public String read(String key) {
         return switch (store().read(key(key))) {
             case Reply.Found(Cell.Live cell) -> new String(cell.value(), StandardCharsets.UTF_8);
             case Reply.Found(Cell.Tombstone cell) -> "deleted";
@@ -163,11 +164,11 @@ final class StoreFixture {
         return (double) status.deadBytes() / (status.liveBytes() + status.deadBytes());
     }
 
-    String snapshot() {
+    public String snapshot() {
         return await(store().upkeep()::snapshot);
     }
 
-    String compact() {
+    public String compact() {
         return await(store().upkeep()::compact);
     }
 

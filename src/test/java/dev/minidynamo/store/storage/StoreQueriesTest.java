@@ -13,6 +13,12 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
+import dev.minidynamo.store.storage.index.KeyIndex;
+import dev.minidynamo.store.storage.index.KeyRangeScan;
+import dev.minidynamo.store.storage.index.MerkleLeafEntry;
+import dev.minidynamo.store.storage.records.CellRecord;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

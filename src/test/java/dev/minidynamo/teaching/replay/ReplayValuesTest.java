@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.ReplayNoteArchive;

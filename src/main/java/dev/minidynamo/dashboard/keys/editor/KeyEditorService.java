@@ -19,7 +19,7 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.KeysService;
-import dev.minidynamo.store.coordinator.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;

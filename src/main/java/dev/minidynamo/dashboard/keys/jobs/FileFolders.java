@@ -7,7 +7,7 @@ import dev.minidynamo.client.files.ImportCheck;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.storage.KeyFolderQuery;
+import dev.minidynamo.store.storage.index.KeyFolderQuery;
 
 import org.jspecify.annotations.Nullable;
 

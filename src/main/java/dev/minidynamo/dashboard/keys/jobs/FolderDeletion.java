@@ -11,7 +11,7 @@ import dev.minidynamo.dashboard.keys.KeyListing;
 import dev.minidynamo.dashboard.keys.KeyPart;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.KeysService;
-import dev.minidynamo.store.storage.KeyFolderPage;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
 
 import org.springframework.stereotype.Service;
 

@@ -6,10 +6,10 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.index.IndexEntry;
+import dev.minidynamo.store.storage.index.IndexEntryPage;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;

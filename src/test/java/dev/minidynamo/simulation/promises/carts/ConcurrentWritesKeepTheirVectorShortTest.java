@@ -4,15 +4,15 @@ import static dev.minidynamo.simulation.story.StoryTerms.N1;
 import static dev.minidynamo.simulation.story.StoryTerms.cart;
 import static dev.minidynamo.simulation.story.StoryTerms.minutes;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
-import static dev.minidynamo.store.coordinator.QuorumMode.SLOPPY;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

@@ -14,7 +14,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.millis;
 import static dev.minidynamo.simulation.story.StoryTerms.removingDead;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
-import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +26,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.RingFile;
+import dev.minidynamo.store.storage.state.RingFile;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

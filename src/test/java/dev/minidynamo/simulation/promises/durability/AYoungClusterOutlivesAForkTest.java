@@ -16,7 +16,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;

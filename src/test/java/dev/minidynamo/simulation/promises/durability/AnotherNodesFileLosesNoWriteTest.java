@@ -14,7 +14,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.nodesFile;
 import static dev.minidynamo.simulation.story.StoryTerms.r;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
-import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,8 +23,8 @@ import dev.minidynamo.simulation.story.StoryTerms;
 import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.NodeStatus;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;

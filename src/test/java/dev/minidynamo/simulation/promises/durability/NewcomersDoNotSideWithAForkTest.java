@@ -18,12 +18,12 @@ import static dev.minidynamo.simulation.story.StoryTerms.minutes;
 import static dev.minidynamo.simulation.story.StoryTerms.r;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
-import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.FolderCopy;
 

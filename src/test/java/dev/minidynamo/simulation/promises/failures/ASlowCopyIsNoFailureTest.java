@@ -7,7 +7,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.N4;
 import static dev.minidynamo.simulation.story.StoryTerms.id;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
-import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -16,8 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StorySetup;
-import dev.minidynamo.store.coordinator.ValueToWrite;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.storage.StoreOptions;

@@ -22,9 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryTerms;
-import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 

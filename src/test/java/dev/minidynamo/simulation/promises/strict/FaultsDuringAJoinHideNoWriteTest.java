@@ -14,18 +14,18 @@ import static dev.minidynamo.simulation.story.StoryTerms.r;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
-import static dev.minidynamo.store.coordinator.QuorumMode.STRICT;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryTerms;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.RingFile;
+import dev.minidynamo.store.storage.state.RingFile;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;

@@ -1,0 +1,262 @@
+package dev.minidynamo.store.coordinator.bulk;
+
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.VoteCount;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The nodes' replies for one page of a list, and what follows from them (P15). It sends nothing.
+ *
+ * <p>No key is missed if, for each partition, R owners have answered that may answer reads of it.
+ * While the ring changes, there may be too few such owners. Then all members have to answer,
+ * because a read can find only what one of them has.
+ *
+ * <p>In this case they answer twice, because keys move meanwhile. Example: n1 lists its keys, n3
+ * hands k over to n1 and drops it, and then n3 lists its keys. Neither page has k. But a node drops
+ * a copy only when the owners have it, so k is on every page that n1 begins after that of n3.
+ *
+ * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
+ * at the first key at which a node stopped. Example: n1 returns the keys from a to f and has more,
+ * and n2 returns the keys from a to k. The page ends at f.
+ */
+final class ListRound {
+
+    /**
+     * A key for which some node has a value.
+     *
+     * @param agreeing one of the owners if all that have answered have this entry, and at least R
+     *     of them have all their data; otherwise null
+     * @param largestBytes the size of the largest value that a node has listed for the key
+     */
+    record Candidate(PageEntry entry, @Nullable NodeId agreeing, int largestBytes) {}
+
+    /** The candidates of a page in its order, and the key after which the next page begins. */
+    record Candidates(List<Candidate> keys, @Nullable Key next) {}
+
+    private static final String UNREACHABLE = "cannot be reached";
+    private static final String LATE = "did not answer in time";
+
+    private final Ring ring;
+    private final OperationOptions options;
+    private final Set<NodeId> open;
+    private final Map<NodeId, Reply.Page> pages = new TreeMap<>();
+    private final Map<NodeId, Reply> failures = new TreeMap<>();
+
+    /** The nodes with a page that had all their data before they began it. */
+    private final Set<NodeId> complete = new TreeSet<>();
+
+    /** The pages of the first round if this is the second one; otherwise empty. */
+    private final List<Reply.Page> earlierPages;
+
+    ListRound(
+            Ring ring,
+            OperationOptions options,
+            List<NodeId> asked,
+            List<Reply.Page> earlierPages) {
+        this.ring = ring;
+        this.options = options;
+        this.open = new TreeSet<>(asked);
+        this.earlierPages = earlierPages;
+    }
+
+    void onPage(NodeId from, Reply.Listed reply) {
+        open.remove(from);
+        pages.put(from, reply.page());
+        if (!reply.copying() && (reply.synchronised() || options.mode() != QuorumMode.STRICT)) {
+            complete.add(from);
+        }
+    }
+
+    void onFailure(NodeId from, Reply reply) {
+        open.remove(from);
+        failures.put(from, reply);
+    }
+
+    /** A round fails only when no node can answer any more, so that the refusal counts them all. */
+    VoteCount.State state() {
+        if (pages.size() == ring.nodes().size()
+                || (answered() >= options.quorum() && !mayMissHints())) {
+            return VoteCount.State.REACHED;
+        }
+        return open.isEmpty() ? VoteCount.State.IMPOSSIBLE : VoteCount.State.PENDING;
+    }
+
+    /** Whether all members have to answer once more, now that this round has its answers. */
+    boolean needsSecondRound() {
+        return earlierPages.isEmpty() && answered() < options.quorum();
+    }
+
+    List<Reply.Page> pages() {
+        return List.copyOf(pages.values());
+    }
+
+    /** Returns the number of answers that count, for the partition with the fewest. */
+    int answered() {
+        return (int)
+                ring.preferenceLists().stream()
+                        .mapToLong(
+                                list -> list.owners().stream().filter(complete::contains).count())
+                        .min()
+                        .orElse(0);
+    }
+
+    /** Names the nodes whose answers do not count, such as "n1 and n2 cannot be reached". */
+    String whyFailed() {
+        Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
+        for (NodeId node : ring.nodes()) {
+            if (!complete.contains(node)) {
+                nodesByCause
+                        .computeIfAbsent(causeOf(node), _ -> new ArrayList<>())
+                        .add(node.value());
+            }
+        }
+        List<String> clauses = new ArrayList<>();
+        nodesByCause.forEach((cause, nodes) -> {
+            String last = nodes.removeLast();
+            String others = nodes.isEmpty() ? "" : String.join(", ", nodes) + " and ";
+            clauses.add(others + last + " " + cause);
+        });
+        return String.join("; ", clauses);
+    }
+
+    private String causeOf(NodeId node) {
+        Reply failure = failures.get(node);
+        if (failure instanceof Reply.Refused(Reply.Reason reason, String detail)) {
+            return reason == Reply.Reason.DEADLINE_PASSED ? LATE : "refused (" + detail + ")";
+        }
+        if (failure instanceof Reply.Failed(Reply.Failure kind, String _)) {
+            return switch (kind) {
+                case TIMEOUT, NOT_SENT -> LATE;
+                case UNREACHABLE, BROKEN -> UNREACHABLE;
+                case UNKNOWN_REQUEST -> "must be upgraded to list keys in reverse";
+            };
+        }
+        return pages.containsKey(node) ? "must still copy data from other nodes" : UNREACHABLE;
+    }
+
+    /** Like a sloppy read, a sloppy list waits for the fallbacks of an owner that has failed. */
+    private boolean mayMissHints() {
+        return options.mode() != QuorumMode.STRICT
+                && ring.preferenceLists().stream()
+                        .filter(list -> list.owners().stream().anyMatch(this::hasFailed))
+                        .anyMatch(list ->
+                                list.fallbacks().stream().anyMatch(this::mayHaveUnseenHints));
+    }
+
+    /** An older release cannot list in reverse, but a read would still find its hints. */
+    private boolean mayHaveUnseenHints(NodeId node) {
+        Reply failure = failures.get(node);
+        return open.contains(node) || (failure != null && failure.isUnknownRequest());
+    }
+
+    private boolean hasFailed(NodeId node) {
+        return !pages.containsKey(node) && !open.contains(node);
+    }
+
+    /** Merges the pages, which all have this order, into at most {@code limit} candidates. */
+    Candidates merge(Comparator<Key> order, int limit) {
+        List<Cursor> cursors = new ArrayList<>();
+        pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
+        earlierPages.forEach(page -> cursors.add(new Cursor(null, page)));
+        List<Candidate> keys = new ArrayList<>();
+        while (true) {
+            PageEntry first = firstOf(cursors, order);
+            boolean unknown = cursors.stream().anyMatch(Cursor::isAtUnknownKeys);
+            if (first == null && !unknown) {
+                return new Candidates(keys, null);
+            }
+            if (first == null || unknown || keys.size() == limit) {
+                return new Candidates(keys, keys.getLast().entry().key());
+            }
+            keys.add(take(first.key(), cursors));
+        }
+    }
+
+    private static @Nullable PageEntry firstOf(List<Cursor> cursors, Comparator<Key> order) {
+        PageEntry first = null;
+        for (Cursor cursor : cursors) {
+            PageEntry entry = cursor.peek();
+            if (entry != null && (first == null || order.compare(entry.key(), first.key()) < 0)) {
+                first = entry;
+            }
+        }
+        return first;
+    }
+
+    /** Takes the entries of a key from all pages, and compares those of its owners. */
+    private Candidate take(Key key, List<Cursor> cursors) {
+        PreferenceList nodes = ring.preferenceList(key);
+        PageEntry any = null;
+        PageEntry ofOwners = null;
+        NodeId owner = null;
+        int completeOwners = 0;
+        boolean alike = true;
+        int largestBytes = 0;
+        for (Cursor cursor : cursors) {
+            PageEntry entry = cursor.take(key);
+            any = entry == null ? any : entry;
+            largestBytes = Math.max(largestBytes, entry == null ? 0 : entry.valueBytes());
+            if (cursor.node != null && nodes.isOwner(cursor.node)) {
+                ofOwners = ofOwners == null ? entry : ofOwners;
+                owner = cursor.node;
+                completeOwners += complete.contains(owner) ? 1 : 0;
+                alike &= entry != null && entry.equals(ofOwners);
+            }
+        }
+        return new Candidate(
+                Objects.requireNonNull(ofOwners == null ? any : ofOwners),
+                alike && completeOwners >= options.quorum() ? owner : null,
+                largestBytes);
+    }
+
+    /** A position in the page of one node. */
+    private static final class Cursor {
+
+        /** Null for a page of the first round, which only adds candidates. */
+        private final @Nullable NodeId node;
+
+        private final Reply.Page page;
+        private int next;
+
+        Cursor(@Nullable NodeId node, Reply.Page page) {
+            this.node = node;
+            this.page = page;
+        }
+
+        @Nullable PageEntry peek() {
+            return next < page.entries().size() ? page.entries().get(next) : null;
+        }
+
+        /** Returns the node's entry for a key, or null if it has none, and moves past it. */
+        @Nullable PageEntry take(Key key) {
+            PageEntry entry = peek();
+            if (entry == null || !entry.key().equals(key)) {
+                return null;
+            }
+            next++;
+            return entry;
+        }
+
+        boolean isAtUnknownKeys() {
+            return page.more() && next == page.entries().size();
+        }
+    }
+}

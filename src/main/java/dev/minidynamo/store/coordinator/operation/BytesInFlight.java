@@ -1,0 +1,79 @@
+package dev.minidynamo.store.coordinator.operation;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.replica.LargeReadLimit;
+
+/** Counts the bytes of the values that unfinished requests keep in memory (promise P12). */
+public final class BytesInFlight {
+
+    /** The reason why a request is refused while the memory is full. */
+    public static final String OVERLOADED = "overloaded: too many bytes in unfinished requests";
+
+    /** Takes the place of a replica's value for which this node has no memory. */
+    public static final Reply NO_MEMORY = new Reply.Refused(Reply.Reason.OVERLOADED, OVERLOADED);
+
+    private final long maxBytes;
+    private long total;
+
+    public BytesInFlight(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    public long total() {
+        return total;
+    }
+
+    public Share newShare() {
+        return new Share();
+    }
+
+    /** The bytes of one request. */
+    public final class Share {
+
+        private long bytes;
+
+        public boolean isEmpty() {
+            return bytes == 0;
+        }
+
+        /** Whether new requests have to be refused. */
+        public boolean isNodeFull() {
+            return total > maxBytes;
+        }
+
+        /**
+         * Whether a request must release its values as soon as the client has its answer. Otherwise
+         * they are kept to repair replicas.
+         */
+        public boolean isNodeHalfFull() {
+            return total > maxBytes / 2;
+        }
+
+        public void add(long valueBytes) {
+            bytes += valueBytes;
+            total += valueBytes;
+        }
+
+        /**
+         * Adds a cell that was read; returns false if there is no memory for it. A request that
+         * already holds a value goes on, so that it can free the memory. A tentative request leaves
+         * half of the memory to the others.
+         */
+        public boolean tryAdd(Cell cell, boolean tentative) {
+            boolean refused =
+                    tentative
+                            ? cell.valueBytes() > 0 && isNodeHalfFull()
+                            : bytes == 0 && LargeReadLimit.isLarge(cell) && isNodeFull();
+            if (refused) {
+                return false;
+            }
+            add(cell.valueBytes());
+            return true;
+        }
+
+        public void release() {
+            add(-bytes);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.minidynamo.store.coordinator.operation;
+
+import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.model.Siblings;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of one request.
+ *
+ * @param quorum the number of replicas that must answer: R for a read, W for a write
+ * @param context the versions that the client has read of a key that keeps siblings. A write
+ *     replaces them. Null for a read, or if the client sent no context
+ * @param repairs whether a read repairs the replicas that are behind. A strict read always does
+ * @param deadlineMillis the latest time, in milliseconds since 1970, that the version of a write
+ *     may have (P2), and at which a line of a batch may start
+ * @param tentative whether the request gives up as soon as memory is short for what it reads,
+ *     because its {@link BatchOperation} will repeat it
+ */
+public record OperationOptions(
+        int quorum,
+        QuorumMode mode,
+        long timeoutMillis,
+        @Nullable Siblings context,
+        boolean repairs,
+        long deadlineMillis,
+        boolean tentative) {
+
+    public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+    public OperationOptions(
+            int quorum,
+            QuorumMode mode,
+            long timeoutMillis,
+            @Nullable Siblings context,
+            boolean repairs,
+            long deadlineMillis) {
+        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false);
+    }
+
+    public OperationOptions(
+            int quorum,
+            QuorumMode mode,
+            long timeoutMillis,
+            @Nullable Siblings context,
+            boolean repairs) {
+        this(quorum, mode, timeoutMillis, context, repairs, NO_DEADLINE);
+    }
+
+    public OperationOptions(
+            int quorum, QuorumMode mode, long timeoutMillis, @Nullable Siblings context) {
+        this(quorum, mode, timeoutMillis, context, true);
+    }
+
+    public OperationOptions(int quorum, QuorumMode mode, long timeoutMillis) {
+        this(quorum, mode, timeoutMillis, null);
+    }
+
+    public OperationOptions withContext(@Nullable Siblings read) {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, tentative);
+    }
+
+    public OperationOptions withDeadline(long millis) {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repairs, millis, tentative);
+    }
+
+    public OperationOptions asTentative() {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, true);
+    }
+
+    public boolean hasDeadline() {
+        return deadlineMillis != NO_DEADLINE;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.minidynamo.store.storage.state;
+
+import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
+
+import java.util.function.LongSupplier;
+
+/**
+ * What a node remembers about itself across restarts: how far its clock had come (P8), and whether
+ * it has caught up (P13). {@link ClockFileContent} has the format.
+ */
+public final class ClockFile {
+
+    /**
+     * Covers how far the bound in the clock file lies ahead, and a difference between the clocks.
+     * It is far below the least age of a tombstone, by which a consent is older than the time at
+     * which it is given.
+     */
+    public static final long MARGIN_MILLIS = 5_000;
+
+    private final ClockFileContent atStart;
+    private final LongSupplier minAliveMillis;
+    private final StateFileWriter writer;
+    private ClockFileContent content;
+
+    /**
+     * @param minAliveMillis the time that a consent needs; see {@link PurgeHorizon#minAliveMillis}
+     */
+    public ClockFile(
+            NodeEnvironment environment,
+            DiskSpaceReserve reserve,
+            SegmentedLog log,
+            ClockFileContent atStart,
+            LongSupplier minAliveMillis) {
+        this.atStart = atStart;
+        this.content = atStart;
+        this.minAliveMillis = minAliveMillis;
+        this.writer =
+                new StateFileWriter(
+                        environment,
+                        reserve,
+                        record -> ClockFileContent.write(environment.disk(), record),
+                        () -> content.withDurable(log.durable()).encode());
+    }
+
+    /**
+     * Whether the data directory was created without data, and the node had not caught up with the
+     * other replicas when this process started (P13).
+     */
+    public boolean blank() {
+        return atStart.blank();
+    }
+
+    /** Returns the last wall time written to disk before this start; 0 if there is none. */
+    public long lastAliveMillis() {
+        return atStart.aliveMillis();
+    }
+
+    /** Writes an upper bound of the timestamps given out, and the current wall time, to disk. */
+    public void persist(long hlcUpperBound, long aliveMillis, Runnable durable) {
+        content = content.withClock(hlcUpperBound, aliveMillis);
+        writer.write(durable);
+    }
+
+    /** Writes the file with at least the wall time that the purge horizon needs. */
+    public void persistForConsent(Runnable durable) {
+        persist(
+                content.hlcUpperBound(),
+                Math.max(content.aliveMillis(), minAliveMillis.getAsLong()),
+                durable);
+    }
+
+    /** Whether the node has caught up with the other replicas of its data; survives restarts. */
+    public boolean synchronised() {
+        return content.synchronised();
+    }
+
+    public void setSynchronised(boolean synchronised, Runnable durable) {
+        content = content.withSynchronised(synchronised);
+        writer.write(durable);
+    }
+
+    /** Writes how far the log is synced, and changes nothing else. */
+    public void persistLogPosition(Runnable durable) {
+        writer.write(durable);
+    }
+
+    /** Returns how long the current write has taken so far; 0 if there is none. */
+    public long writingNanos() {
+        return writer.writingNanos();
+    }
+}
