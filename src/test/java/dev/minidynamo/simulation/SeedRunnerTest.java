@@ -33,10 +33,11 @@ class SeedRunnerTest {
     private static final Pattern REPORT =
             Pattern.compile(
                     "(?s)(\\w+): .*\n"
-                        + "  replay: \\./mvnw test -Dtest=SimulationTest -Ddynamo\\.seed=(\\d+)\n"
-                        + "  watch: .*/simulate\\?seed=\\2&at=\\d+\n"
-                        + "  shrunk from (\\d+) to (\\d+) steps:\n"
-                        + "seed \\2, .*");
+                            + "  replay: \\./mvnw test -Dtest=SimulationTest"
+                            + " \"-Ddynamo\\.seed=(\\d+)\"\n"
+                            + "  watch: .*/simulate\\?seed=\\2&at=\\d+\n"
+                            + "  shrunk from (\\d+) to (\\d+) steps:\n"
+                            + "seed \\2, .*");
 
     private static SimNodeFactory mutant(String name) {
         return MutantCatalog.all().stream()

@@ -63,7 +63,8 @@ public enum SeedKind {
     /** Returns the command that runs one seed and prints everything that happens. */
     public String replayCommand(long seed) {
         return usesCarts()
-                ? "./mvnw test -Dtest=SiblingSimulationTest -Ddynamo.siblings.seed=" + seed
-                : "./mvnw test -Dtest=SimulationTest -Ddynamo.seed=" + seed;
+                ? "./mvnw test -Dtest=SiblingSimulationTest \"-Ddynamo.siblings.seed=%d\""
+                        .formatted(seed)
+                : "./mvnw test -Dtest=SimulationTest \"-Ddynamo.seed=%d\"".formatted(seed);
     }
 }

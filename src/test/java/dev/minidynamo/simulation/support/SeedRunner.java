@@ -176,8 +176,8 @@ public final class SeedRunner {
                         candidate -> run(candidate).violation(),
                         SHRINK_RUNS);
         return verdict.violation().getMessage()
-                + "\n  replay: ./mvnw test -Dtest=SimulationTest -Ddynamo.seed="
-                + verdict.scenario().seed()
+                + "\n  replay: ./mvnw test -Dtest=SimulationTest \"-Ddynamo.seed=%d\""
+                        .formatted(verdict.scenario().seed())
                 + "\n  watch: java -jar target/mini-dynamo.jar simulate, then"
                 + " http://localhost:8080/simulate?seed=%d&at=%d"
                         .formatted(
