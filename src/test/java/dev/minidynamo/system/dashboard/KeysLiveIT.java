@@ -17,12 +17,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.util.FileSystemUtils;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -223,6 +225,7 @@ class KeysLiveIT extends DashboardFixture {
 
     @Test
     @Order(Order.DEFAULT + 3)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void noFrameContradictsItselfThroughTheGuideAnEmptyDiskAndAJoin() throws IOException {
         Page live = live().page();
         open("");
