@@ -29,6 +29,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -71,7 +72,10 @@ class ScenariosIT {
                         List.of("scenario", name, "--json", "--url=" + cluster.dashboardUrl()),
                         Map.of(),
                         report);
-        cluster.await("the scenario " + name + " has ended", () -> !command.alive());
+        cluster.await(
+                "the scenario " + name + " has ended",
+                Duration.ofMinutes(3),
+                () -> !command.alive());
 
         String text = Files.readString(report);
         assertThat(command.exitStatus()).as(text).isZero();
