@@ -185,7 +185,7 @@ paths:
         - name: cursor
           in: query
           description: The cursor of the previous page. For the first page, leave it out or empty; `null` is refused, and so is a cursor of the other direction.
-          schema: { type: string, pattern: "^(r[.])?[A-Za-z0-9_-]*$" }
+          schema: { type: string, pattern: "^[A-Za-z0-9_-]*$" }
         - name: values
           in: query
           description: With `true`, each entry has its value. The page ends at about 2 MiB of values.

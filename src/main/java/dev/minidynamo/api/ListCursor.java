@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.Key;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The cursor of a list of keys: the last key of a page, in URL-safe Base64. */
 public final class ListCursor {
@@ -15,13 +16,17 @@ public final class ListCursor {
     /** Follows a real cursor that equals such a word. No other cursor has five characters. */
     private static final String MARK = "_";
 
-    /** Begins the cursor of a reverse list. Base64 has no dot. */
-    private static final String REVERSE = "r.";
+    /**
+     * Begins the cursor of a reverse list, with so many "r" that its length is 4n + 1. No text in
+     * Base64 has such a length.
+     */
+    private static final Pattern REVERSE = Pattern.compile("r{1,4}-");
 
     private ListCursor() {}
 
     public static String encode(byte[] key, boolean reverse) {
-        return (reverse ? REVERSE : "") + encode(key);
+        String text = encode(key);
+        return reverse ? "r".repeat(4 - text.length() % 4) + "-" + text : text;
     }
 
     public static String encode(byte[] key) {
@@ -31,13 +36,13 @@ public final class ListCursor {
 
     /** Returns the key; throws an {@link IllegalArgumentException} if the text is no cursor. */
     public static Key decode(String cursor) {
-        String text = isReverse(cursor) ? cursor.substring(REVERSE.length()) : cursor;
+        String text = isReverse(cursor) ? cursor.substring(cursor.indexOf('-') + 1) : cursor;
         boolean marked = text.length() == 5 && text.endsWith(MARK);
         return Key.of(Base64.getUrlDecoder().decode(marked ? text.substring(0, 4) : text));
     }
 
     public static boolean isReverse(String cursor) {
-        return cursor.startsWith(REVERSE);
+        return cursor.length() % 4 == 1 && REVERSE.matcher(cursor).lookingAt();
     }
 
     /**
