@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** What the page says of a cluster with faults, and that it stays where it is while it says so. */
 class DashboardFaultDisplayIT extends DashboardFixture {
@@ -150,12 +151,12 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         cluster.kill("n3");
         page.isIn("n3", "down");
         page.find("#heal").click();
-        seen(page.find("#events").getByText("all faults have ended").first()).isVisible();
         page.isIn("n3", "up");
-        assertThat(
-                        page.find("#events li").allTextContents().stream()
-                                .takeWhile(event -> !event.contains("all faults have ended")))
-                .noneMatch(event -> event.contains("starting"));
+        // The list begins with the newest event, and also has those of earlier tests.
+        seen(page.find("#events li")
+                        .getByText(Pattern.compile("killed|starting|faults have ended"))
+                        .first())
+                .containsText("all faults have ended");
     }
 
     @Test
