@@ -11,6 +11,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
@@ -71,6 +72,8 @@ public final class SiblingHistoryChecker {
         private int attempts;
         private boolean mayHaveTakenPlace;
         private WriteOutcome outcome;
+        private long answeredMillis;
+        private boolean mayBeLost;
 
         Write(PlanStep.Request request, Key key, int value, boolean deletes, Siblings read) {
             this.id = request.id();
@@ -85,6 +88,10 @@ public final class SiblingHistoryChecker {
 
         boolean isAcknowledged() {
             return outcome instanceof WriteOutcome.Written;
+        }
+
+        boolean mustSurvive() {
+            return isAcknowledged() && !mayBeLost;
         }
 
         boolean neverTookPlace() {
@@ -289,6 +296,7 @@ public final class SiblingHistoryChecker {
 
     private void wrote(Write write, WriteOutcome outcome, int node) {
         write.outcome = outcome;
+        write.answeredMillis = cluster.loop.nowMillis();
         acknowledged += write.isAcknowledged() ? 1 : 0;
         cluster.trace.add(60, write.id, () -> write + ": " + outcome);
         Siblings failed = repeatWith(outcome);
@@ -318,6 +326,16 @@ public final class SiblingHistoryChecker {
                     cluster.loop.nowNanos(),
                     target.process(),
                     () -> write(coordinator, write, context, at));
+        }
+    }
+
+    /** P1: with {@code sync=interval(T)}, a power loss may take the writes of the last T. */
+    public void powerLost() {
+        if (cluster.spec.sync() instanceof SyncMode.Interval(long millis)) {
+            long since = cluster.loop.nowMillis() - millis;
+            for (Write write : writes.values()) {
+                write.mayBeLost |= write.outcome == null || write.answeredMillis >= since;
+            }
         }
     }
 
@@ -365,7 +383,7 @@ public final class SiblingHistoryChecker {
     public void checkEnd(Key key, Siblings held) {
         check(key, held);
         for (Write write : writes.values()) {
-            boolean replaces = write.key.equals(key) && write.isAcknowledged();
+            boolean replaces = write.key.equals(key) && write.mustSurvive();
             InvariantViolation.check(
                     !replaces || Collections.disjoint(versions(held), write.sawVersions),
                     "S2",
@@ -386,7 +404,7 @@ public final class SiblingHistoryChecker {
         }
         for (Write write : writes.values()) {
             boolean stays = !write.deletes && write.ttlMillis == 0;
-            boolean owed = write.key.equals(key) && stays && write.isAcknowledged();
+            boolean owed = write.key.equals(key) && stays && write.mustSurvive();
             InvariantViolation.check(
                     !owed || found.contains(write.value) || seen.contains(write.value),
                     "S1",

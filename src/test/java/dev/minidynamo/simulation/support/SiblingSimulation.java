@@ -15,6 +15,7 @@ import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimDisk;
@@ -28,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 
 /** One run of one plan in which clients use keys that keep siblings. */
-public final class SiblingSimulation {
+public final class SiblingSimulation implements SimClusterListener {
 
     private static final long QUIET_MILLIS = 90_000;
     private static final long STEP_MILLIS = 500;
@@ -64,7 +65,7 @@ public final class SiblingSimulation {
         cluster.trace = trace;
         this.history = new SiblingHistoryChecker(cluster);
         this.bounds = new SiblingBoundsChecker(cluster, keys());
-        cluster.setListener(bounds);
+        cluster.setListener(this);
         this.injector = new FaultInjector(cluster);
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
@@ -87,6 +88,16 @@ public final class SiblingSimulation {
         }
         return new Verdict(
                 plan, violation, history.acknowledged(), history.siblings(), trace.lines());
+    }
+
+    @Override
+    public void opened(SimNode node, Node assembled) {
+        bounds.opened(node, assembled);
+    }
+
+    @Override
+    public void powerLost(SimNode node) {
+        history.powerLost();
     }
 
     private void live() {
