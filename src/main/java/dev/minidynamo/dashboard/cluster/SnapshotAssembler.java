@@ -32,7 +32,7 @@ public final class SnapshotAssembler {
     /** The time that a new process gets to answer, and to be noticed by its peers. */
     static final long MAX_START_MILLIS = 15_000;
 
-    /** The same for a process that continues after a pause. */
+    /** The time that a resumed process gets to answer, and to be noticed by its peers. */
     private static final long MAX_RESUME_MILLIS = 3_000;
 
     /**
