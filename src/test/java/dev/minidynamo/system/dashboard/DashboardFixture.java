@@ -6,37 +6,28 @@ import com.microsoft.playwright.Browser;
 
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.SharedCluster;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.net.http.HttpResponse;
 
 /** Three real nodes with their dashboard and a browser, whole again before each test. */
 abstract class DashboardFixture {
 
+    @RegisterExtension
+    static final SharedCluster SHARED =
+            new SharedCluster(RealCluster.of(3).flags("--ae-interval=1s"));
+
     static RealCluster cluster;
     static Chromium chromium;
 
-    @BeforeAll
-    static void start() {
-        cluster = RealCluster.of(3).flags("--ae-interval=1s").startWithDashboard();
-        chromium = new Chromium();
-    }
-
-    @AfterAll
-    static void end() {
-        chromium.close();
-        cluster.close();
-    }
-
     @BeforeEach
     void theClusterIsWhole() {
-        post("/control/heal");
-        cluster.ids().forEach(cluster::awaitReady);
-        cluster.ids().forEach(cluster::awaitAcquainted);
+        chromium = new Chromium();
+        cluster = SHARED.healed();
         cluster.await(
                 "the page calls the cluster whole", () -> state().contains("3 of 3 nodes up"));
     }

@@ -25,4 +25,17 @@ class DashboardIT extends DashboardFixture {
 
     @Nested
     class Newcomers extends DashboardFirstSteps {}
+
+    @Nested
+    @Order(Order.DEFAULT + 1)
+    class Faults extends DashboardFaultDisplay {}
+
+    @Nested
+    @Order(Order.DEFAULT + 2)
+    class BelowAPath extends DashboardBelowAPath {}
+
+    /** Runs last, because it leaves another ring. */
+    @Nested
+    @Order(Integer.MAX_VALUE)
+    class Ring extends DashboardRing {}
 }

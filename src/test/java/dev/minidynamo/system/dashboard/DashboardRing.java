@@ -1,5 +1,8 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.live;
+import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -12,7 +15,7 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import org.junit.jupiter.api.Test;
 
 /** The ring grows and shrinks under the eyes of somebody who has the page open. */
-class DashboardRingIT extends DashboardFixture {
+abstract class DashboardRing {
 
     private static final int KEYS = 100;
 

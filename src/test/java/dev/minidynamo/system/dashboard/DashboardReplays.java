@@ -1,5 +1,9 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.live;
+import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -13,19 +17,16 @@ import com.microsoft.playwright.options.ReducedMotion;
 import dev.minidynamo.system.support.ReplayReader;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** "What happened?": the replay of real nodes, after a node was killed during a write. */
-class ReplayIT extends DashboardFixture {
+abstract class DashboardReplays {
 
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
 
@@ -122,26 +123,6 @@ class ReplayIT extends DashboardFixture {
                         "The link between n1 and n3 is slow by 700 ms.",
                         "A client writes tea = green through n1.",
                         "The message of n1 reaches n3 late. Now it has tea = green.");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "read-repair, This is called read repair.",
-        "cold-keys, This is called anti-entropy."
-    })
-    void aFinishedScenarioLeadsToItsReplay(String scenario, String sentence) {
-        control("scenarios/" + scenario);
-        Pattern link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)");
-        Matcher[] found = {null};
-        cluster.await(
-                "the scenario has ended",
-                () -> {
-                    String part = cluster.dashboardUrl() + "/parts/scenario/" + scenario;
-                    found[0] = link.matcher(cluster.send("GET", part, null).body());
-                    return found[0].find();
-                });
-        assertThat(steps(found[0].group(1) + "&" + found[0].group(2)))
-                .anyMatch(step -> step.contains(sentence));
     }
 
     @Test

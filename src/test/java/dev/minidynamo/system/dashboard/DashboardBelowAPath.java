@@ -1,5 +1,8 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +14,8 @@ import dev.minidynamo.system.support.PathProxy;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,17 +23,18 @@ import java.util.List;
 import java.util.Map;
 
 /** The dashboard below a path: that of a proxy, or one of its own. */
-class DashboardBelowAPathIT extends DashboardFixture {
+abstract class DashboardBelowAPath {
 
-    private static PathProxy proxy;
+    private PathProxy proxy;
 
-    @BeforeAll
-    static void startProxy() throws IOException {
+    @BeforeEach
+    void startProxy() throws IOException {
         proxy = new PathProxy(cluster.dashboardUrl());
     }
 
-    @AfterAll
-    static void endProxy() {
+    @AfterEach
+    void endProxy() {
+        chromium.closePages();
         proxy.close();
     }
 

@@ -1,5 +1,9 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.live;
+import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -31,7 +35,7 @@ import java.util.stream.IntStream;
 
 /** The page Keys follows the cluster without a reload. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class KeysLiveIT extends DashboardFixture {
+abstract class KeysLive {
 
     /** For work on 100,000 keys, on a busy machine. */
     private static final double LONG_MILLIS = 300_000;

@@ -1,5 +1,8 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -13,12 +16,8 @@ import com.microsoft.playwright.options.FilePayload;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.RealCluster;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -31,31 +30,15 @@ import java.util.stream.Stream;
 /**
  * Folders, imports and deletions on the page Keys, and its questions while the network is split.
  */
-class KeyFoldersIT {
+abstract class KeysFolders {
 
     /** The table is larger than one part of an upload. */
     private static final int ROWS = 3_000;
 
-    private static RealCluster cluster;
-    private static Chromium chromium;
     private Page page;
 
-    @BeforeAll
-    static void start() {
-        cluster = RealCluster.of(3).startWithDashboard();
-        chromium = new Chromium();
-    }
-
-    @AfterAll
-    static void end() {
-        chromium.close();
-        cluster.close();
-    }
-
     @AfterEach
-    void noScriptFailed() {
-        chromium.closePages();
-        assertThat(chromium.scriptErrors()).isEmpty();
+    void noExceptionWasLogged() {
         assertThat(cluster.log("agent")).doesNotContain("Exception");
     }
 
@@ -142,8 +125,6 @@ class KeyFoldersIT {
         assertThat(listed("town"))
                 .extracting(KeyPage.Entry::key)
                 .containsExactly("towns/later", "township");
-        cluster.restart("n3");
-        cluster.awaitAcquainted("n3");
     }
 
     @Test
@@ -196,9 +177,7 @@ class KeyFoldersIT {
     }
 
     private static void control(String action) {
-        String url = cluster.dashboardUrl();
-        assertThat(cluster.send("POST", url + "/control/" + action, "", "Origin", url).statusCode())
-                .isLessThan(400);
+        assertThat(post("/control/" + action).statusCode()).isLessThan(400);
     }
 
     private Locator folder() {

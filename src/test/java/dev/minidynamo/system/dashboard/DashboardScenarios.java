@@ -1,5 +1,7 @@
 package dev.minidynamo.system.dashboard;
 
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -10,15 +12,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 
-import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.ReplayReader;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.JsonNode;
@@ -32,32 +32,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The scenarios on three real nodes, each of which must pass and leave the cluster whole. */
-class ScenariosIT {
+abstract class DashboardScenarios {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private static final double LOOK_AGAIN_MILLIS = 300;
 
-    private static RealCluster cluster;
-
-    @BeforeAll
-    static void start() {
-        cluster = RealCluster.of(3).flags("--ae-interval=1s").startWithDashboard();
-    }
-
-    @AfterAll
-    static void end() {
-        cluster.close();
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "tombstone",
-                "cold-keys",
-                "read-repair",
                 "durability",
                 "quorum-loss",
                 "gray-failure",
@@ -65,6 +53,27 @@ class ScenariosIT {
                 "shopping-cart"
             })
     void aScenarioPassesFromTheCommandLine(String name) throws IOException {
+        runByCommand(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "read-repair, This is called read repair.",
+        "cold-keys, This is called anti-entropy."
+    })
+    void aScenarioPassesAndLeadsToItsReplay(String name, String sentence) throws IOException {
+        runByCommand(name);
+
+        String report =
+                cluster.send("GET", cluster.dashboardUrl() + "/parts/scenario/" + name, null)
+                        .body();
+        Matcher link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)").matcher(report);
+        assertThat(link.find()).as(report).isTrue();
+        assertThat(ReplayReader.steps(cluster, link.group(1) + "&" + link.group(2)))
+                .anyMatch(step -> step.contains(sentence));
+    }
+
+    private static void runByCommand(String name) throws IOException {
         Path report = cluster.folder().resolve(name + ".json");
         RealProcess command =
                 RealProcess.startFast(
@@ -84,40 +93,39 @@ class ScenariosIT {
 
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
-        try (Chromium chromium = new Chromium()) {
-            Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
-            seen(page.locator("#stream")).hasAttribute("data-state", "live");
-            Locator report = page.locator(".report");
-            page.locator(".wait input").check();
-            page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
-            seen(report).hasAttribute("data-state", "running");
-            seen(report).isFocused();
-            seen(page.locator("#ring")).isInViewport();
-            seen(page.locator("#copies")).isInViewport();
-            seen(page.locator("#next-step")).isVisible();
-            page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
-            BoundingBox message = page.locator(".toast").boundingBox();
-            BoundingBox step = page.locator(".now").boundingBox();
-            assertThat(message.x).as("it hides no step").isGreaterThan(step.x + step.width);
-            assertThat(violations(page)).isEmpty();
-            while ("running".equals(report.getAttribute("data-state"))) {
-                page.keyboard().press("n");
-                page.waitForTimeout(LOOK_AGAIN_MILLIS);
-            }
-            seen(page.locator(".now")).hasCount(0);
-            seen(report.locator(".step").first()).containsText("passed in ");
-            seen(report.locator(".verdict")).containsText("Passed: ");
-            seen(page.locator(".node[data-condition=up]")).hasCount(3);
-            seen(report.locator(".steps ul li").first()).isVisible();
-            assertThat(violations(page)).isEmpty();
 
-            Download download = page.waitForDownload(report.getByText("JSON report")::click);
+        Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        Locator report = page.locator(".report");
+        page.locator(".wait input").check();
+        page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
+        seen(report).hasAttribute("data-state", "running");
+        seen(report).isFocused();
+        seen(page.locator("#ring")).isInViewport();
+        seen(page.locator("#copies")).isInViewport();
+        seen(page.locator("#next-step")).isVisible();
+        page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
+        BoundingBox message = page.locator(".toast").boundingBox();
+        BoundingBox step = page.locator(".now").boundingBox();
+        assertThat(message.x).as("it hides no step").isGreaterThan(step.x + step.width);
+        assertThat(violations(page)).isEmpty();
+        while ("running".equals(report.getAttribute("data-state"))) {
+            page.keyboard().press("n");
+            page.waitForTimeout(LOOK_AGAIN_MILLIS);
+        }
+        seen(page.locator(".now")).hasCount(0);
+        seen(report.locator(".step").first()).containsText("passed in ");
+        seen(report.locator(".verdict")).containsText("Passed: ");
+        seen(page.locator(".node[data-condition=up]")).hasCount(3);
+        seen(report.locator(".steps ul li").first()).isVisible();
+        assertThat(violations(page)).isEmpty();
 
-            assertThat(download.suggestedFilename()).isEqualTo("scenario-handoff.json");
-            try (InputStream saved = download.createReadStream()) {
-                String text = new String(saved.readAllBytes(), StandardCharsets.UTF_8);
-                passed("handoff", JSON.readTree(text));
-            }
+        Download download = page.waitForDownload(report.getByText("JSON report")::click);
+
+        assertThat(download.suggestedFilename()).isEqualTo("scenario-handoff.json");
+        try (InputStream saved = download.createReadStream()) {
+            String text = new String(saved.readAllBytes(), StandardCharsets.UTF_8);
+            passed("handoff", JSON.readTree(text));
         }
     }
 
