@@ -7,6 +7,7 @@ const SPAN = 300;
 const MIN_SPAN = 120;
 const HEIGHT = 180;
 const ROOM_FOR_MARKS = 28;
+const MAX_LABEL_DISTANCE = 110;
 const WHOLE_STEPS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
 let samples = [];
 let marks = [];
@@ -175,22 +176,16 @@ function drawMarks(plot) {
   ctx.restore();
 }
 
-// The words of the marks stand in one row above the plot, each near its line. If they do not all fit, the oldest have none.
+// The words of the marks stand in one row above the plot, and the newest get their places first. Words that would be far from
+// their band are left out, because they would seem to name another one.
 function spread(lines, widthOf, room) {
-  const labels = [];
+  const middles = new Map();
   let free = room;
   for (const line of lines.toReversed()) {
     const width = widthOf(line);
-    if (width > free) break;
-    free -= width;
-    labels.push({ line, width, freeBefore: free });
-  }
-  const middles = new Map();
-  let left = room;
-  for (const { line, width, freeBefore } of labels) {
-    const olderWords = freeBefore - free;
-    left = Math.max(olderWords, Math.min(line.x - width / 2, left - width));
-    middles.set(line, left + width / 2);
+    if (width > free || line.from - free > MAX_LABEL_DISTANCE * devicePixelRatio) continue;
+    free = Math.max(0, Math.min(line.x - width / 2, free - width));
+    middles.set(line, free + width / 2);
   }
   return middles;
 }

@@ -50,8 +50,9 @@ abstract class DashboardFirstSteps {
             """;
 
     /**
-     * Draws the charts with the marks of the README's steps, three seconds apart. Returns the words
-     * of those marks that lie on the canvas, above the plot, and clear of every other text.
+     * Draws the charts with the marks of the README's steps, three seconds apart, after an outage
+     * of n3 whose words would be too far from it. Returns the words of those marks that lie on the
+     * canvas, above the plot, and clear of every other text.
      */
     private static final String LEGIBLE_MARKS =
             """
@@ -59,8 +60,8 @@ abstract class DashboardFirstSteps {
               const { tell } = await import('/js/bus.js');
               const t = Date.now();
               const samples = [t - 299000, t].map(t => ({ t, ops: 9, errors: 0, hints: {} }));
-              const marks = [['n2', 'down'], ['n2', 'catching up'], ['n2', 'up'], ['', 'split'], ['', 'up']]
-                .map(([node, what], i) => ({ t: t - 13000 + 3000 * i, node, what }));
+              const marks = [['n3', 'down'], ['n3', 'up'], ['n2', 'down'], ['n2', 'catching up'], ['n2', 'up'], ['', 'split'], ['', 'up']]
+                .map(([node, what], i) => ({ t: t - 19000 + 3000 * i, node, what }));
               const canvas = document.querySelector('.chart canvas');
               const ctx = canvas.getContext('2d');
               let texts = [];
