@@ -42,15 +42,18 @@ public final class ListChecker {
     private final InvariantMonitor monitor;
     private final List<Page> open = new ArrayList<>();
 
+    private int requested;
     private int answered;
 
     /**
+     * @param number tells apart the equal requests of two clients
      * @param ring the number of the coordinator's ring when the page was requested
      * @param floors the floors that also hold after a change of the ring
      * @param metByQuorums for each key, the highest version that any r owners meet on this ring
      * @param readFromFallbacks the keys for which a fallback may have answered the coordinator
      */
     private record Page(
+            int number,
             PlanStep.Listing listing,
             Key after,
             long sinceNanos,
@@ -90,6 +93,7 @@ public final class ListChecker {
         SimNode node = cluster.nodes.get(listing.node());
         Page page =
                 new Page(
+                        ++requested,
                         listing,
                         after,
                         cluster.loop.nowNanos(),
