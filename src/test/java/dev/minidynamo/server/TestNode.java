@@ -36,9 +36,12 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
 
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 
 import java.io.IOException;
@@ -288,6 +291,17 @@ public final class TestNode implements AutoCloseable {
                 return down.contains(node) ? Liveness.DOWN : Liveness.UP;
             }
         };
+    }
+
+    /** Runs the action when the node is no longer ready, and none of its beans has stopped. */
+    public void whenNotReady(Runnable action) {
+        ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+        context.addApplicationListener(event -> {
+            if (event instanceof ContextClosedEvent
+                    && availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC) {
+                action.run();
+            }
+        });
     }
 
     /** Ends the web server alone, in good order. */

@@ -3,7 +3,12 @@ package dev.minidynamo.server.http;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
@@ -27,6 +32,7 @@ public final class ShutdownDrain implements SmartLifecycle {
     private final LocalNodeRingView ringView;
     private final long drainMillis;
     private HttpConfiguration http = new HttpConfiguration();
+    private boolean refusingTraffic;
     private volatile boolean running;
 
     ShutdownDrain(Scheduler loop, LocalNodeRingView ringView, ApiOptions options) {
@@ -40,8 +46,16 @@ public final class ShutdownDrain implements SmartLifecycle {
         http = server;
     }
 
-    private void updateKeepAlive() {
-        http.setPersistentConnectionsEnabled(running && !ringView.isLeaving());
+    /** Runs before the listener that makes the new state visible in the node's readiness. */
+    @EventListener
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    synchronized void onReadinessChange(AvailabilityChangeEvent<ReadinessState> change) {
+        refusingTraffic = change.getState() == ReadinessState.REFUSING_TRAFFIC;
+        updateKeepAlive();
+    }
+
+    private synchronized void updateKeepAlive() {
+        http.setPersistentConnectionsEnabled(!refusingTraffic && !ringView.isLeaving());
     }
 
     @Override
@@ -54,7 +68,6 @@ public final class ShutdownDrain implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        updateKeepAlive();
         if (ringView.isMember()) { // a node that has left the ring has drained before
             try {
                 Thread.sleep(drainMillis);
