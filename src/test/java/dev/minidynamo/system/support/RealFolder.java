@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,7 +29,17 @@ public final class RealFolder {
      * of a node that the other one has killed.
      */
     private static final int FIRST_PORT =
-            20_000 + Integer.getInteger("fork", 0) % 2 * PORTS_PER_FORK;
+            20_000 + Integer.parseInt(System.getProperty("fork", "0")) % 2 * PORTS_PER_FORK;
+
+    /** Leaves room for the nodes that a dashboard adds above the highest port of its cluster. */
+    private static final int PORT_STEP = 10;
+
+    /**
+     * Ports are given in turn, because an earlier one may be free only until its process starts.
+     * The first one is random, so that two builds can run on one machine.
+     */
+    private static final AtomicInteger NEXT_OFFSET =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS_PER_FORK));
 
     private final Path path;
     private final Supplier<String> logs = this::logs;
@@ -53,7 +64,7 @@ public final class RealFolder {
     public static List<Integer> freePorts(int count) {
         Set<Integer> free = new LinkedHashSet<>();
         while (free.size() < count) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, FIRST_PORT + PORTS_PER_FORK);
+            int port = FIRST_PORT + NEXT_OFFSET.getAndAdd(PORT_STEP) % PORTS_PER_FORK;
             if (isFree(port)) {
                 free.add(port);
             }
