@@ -50,6 +50,7 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
             checkHeadline(column);
             checkEvents(column);
             checkChart(column);
+            checkBars(column);
             // On an overloaded machine, any node can really miss a write.
             boolean hinted = headline.matches(".*hints? (wait|for " + column.node + ").*");
             if (healthy.contains(column.node) && column.word.equals("up") && !hinted) {
@@ -73,6 +74,14 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
         Matcher hints = HINTS.matcher(headline);
         if (hints.find() && hints.group(2).equals(column.node) && column.hints != null) {
             assertThat(column.hints).as("%s", this).startsWith(hints.group(1) + " wait");
+        }
+    }
+
+    /** Bars come from a count, so no figure of the sample may say how far their node is behind. */
+    private void checkBars(Column column) {
+        if (column.cells.stream().anyMatch(cell -> cell.endsWith("short bar"))) {
+            assertThat(headline).as("%s", this).doesNotContainPattern(HINTS);
+            assertThat(column.detail).as("%s", this).doesNotContain("%");
         }
     }
 

@@ -73,6 +73,11 @@ public record KeyCount(
             return owned > 0 && (!old || oldKeys > 0);
         }
 
+        /** Returns the length of a bar that is not full, such as "57 %"; otherwise empty. */
+        public String percent() {
+            return hasBar() && current() < owned ? 100 * current() / owned + " %" : "";
+        }
+
         /** Says how the node differs from the others; empty if it does not. */
         public String remark() {
             long lacking = owned - current();

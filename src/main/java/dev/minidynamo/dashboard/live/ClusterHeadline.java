@@ -21,13 +21,21 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     private static final long JUST_RESTARTED_MILLIS = 30_000;
 
     String text() {
-        return describeState()
+        return text(hints(DisplayFormat.count(snapshot.hints(), "hint")));
+    }
+
+    /** Leaves out the number of hints, for a page whose bars count the missed writes. */
+    String textBesideBars() {
+        return text(hints("hints"));
+    }
+
+    private String text(String hints) {
+        return describeState(hints)
                 + snapshot.warnings().reportedProblem().map(problem -> " " + problem).orElse("");
     }
 
-    private String describeState() {
+    private String describeState(String hints) {
         List<String> faults = faults(ClusterHeadline::describeWithSides);
-        String hints = hints();
         if (faults.isEmpty() && hints.isEmpty()) {
             return describeRestart()
                             .orElseGet(() ->
@@ -188,7 +196,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                 : otherwise;
     }
 
-    private String hints() {
+    private String hints(String count) {
         List<String> targets =
                 snapshot.nodes().stream()
                         .map(NodeSnapshot::id)
@@ -199,7 +207,6 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                         .flatMap(id -> snapshot.keepersFor(id).stream())
                         .distinct()
                         .toList();
-        String count = DisplayFormat.count(snapshot.hints(), "hint");
         if (targets.isEmpty()) {
             return "";
         }

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * <p>The page is rendered from this map, and the event stream sends the changed entries, so an
  * updated page and a reloaded one look the same. Some entries are the values of HTML attributes; an
  * empty text means that the attribute is absent.
+ *
+ * <p>The bars of the page Keys need a count, which takes too long for each snapshot. So this page
+ * gets the texts that end with {@code -beside-bars}, which have no second figure for the bars.
  */
 public final class LivePageTexts {
 
@@ -70,7 +73,9 @@ public final class LivePageTexts {
 
     private void health() {
         ClusterHealthFacts health = new ClusterHealthFacts(snapshot);
-        values.put("health.headline", new ClusterHeadline(snapshot).text());
+        ClusterHeadline headline = new ClusterHeadline(snapshot);
+        values.put("health.headline", headline.text());
+        values.put("health.headline-beside-bars", headline.textBesideBars());
         values.put("health.sentence", health.sentence());
         values.put("health.announcement", health.announcement());
         values.put("health.level", health.level());
@@ -88,7 +93,8 @@ public final class LivePageTexts {
         values.put(id + "icon", catchingUp ? "#icon-catching-up" : "#icon-" + condition.key());
         String word = catchingUp ? CatchUpProgress.WORD : condition.word();
         values.put(id + "word", action.isEmpty() ? word : action);
-        values.put(id + "detail", detail(node));
+        values.put(id + "detail", detail(node, remark(node)));
+        values.put(id + "detail-beside-bars", detail(node, remarkBesideBars(node)));
         values.put(id + "state", state(node));
         values.put(id + "asof", asOf(node));
         values.put(id + "stale", flag(!node.answering()));
@@ -145,8 +151,7 @@ public final class LivePageTexts {
     }
 
     /** Returns the short line below a node's name: its progress, or else the age of its fault. */
-    private String detail(NodeSnapshot node) {
-        String remark = remark(node);
+    private String detail(NodeSnapshot node, String remark) {
         if (node.healthy() && snapshot.warnings().versionDifference() != null) {
             return joined("runs " + version(node.report()), remark);
         }
@@ -189,6 +194,12 @@ public final class LivePageTexts {
         return "";
     }
 
+    /** Leaves out the estimated percentage, for a page whose bars show a counted one. */
+    private String remarkBesideBars(NodeSnapshot node) {
+        String remark = remark(node);
+        return remark.equals(percentCaughtUp(node)) ? "" : remark;
+    }
+
     private static String version(NodeReport node) {
         return Objects.toString(node.build(), "unknown");
     }
@@ -216,6 +227,10 @@ public final class LivePageTexts {
         if (!node.awaited().isEmpty()) {
             return "waits for " + DisplayFormat.list(node.awaited());
         }
+        return percentCaughtUp(node);
+    }
+
+    private String percentCaughtUp(NodeSnapshot node) {
         return snapshot.catchUpOf(node).map(CatchUpProgress::text).orElse("");
     }
 

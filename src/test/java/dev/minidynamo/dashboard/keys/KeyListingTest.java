@@ -131,6 +131,14 @@ class KeyListingTest {
     }
 
     @Test
+    void onlyABarThatIsNotFullHasAPercentage() {
+        assertThat(new Share(999, 1_000, false).percent()).isEqualTo("99 %");
+        assertThat(new Share(100, 100, true, 70, 0, false).percent()).isEqualTo("30 %");
+        assertThat(new Share(100, 100, false).percent()).isEmpty();
+        assertThat(new Share(90, 100, true).percent()).isEmpty();
+    }
+
+    @Test
     void otherValuesOfTheSameKeysMakeOnlyTheSizeUncertain() {
         KeyCount count = countWith(new Tally(100, 5, 1, 1, 8, 20), true);
         assertThat(count.about()).isEmpty();

@@ -52,6 +52,12 @@ class ClusterHeadlineTest {
     }
 
     @Test
+    void besideTheBarsOfKeysItHasNoNumberOfHints() {
+        assertThat(new ClusterHeadline(hinted(4, UP, DOWN, UP)).textBesideBars())
+                .isEqualTo("n2 is down, but writes go on; n1 keeps hints for n2.");
+    }
+
+    @Test
     void itSaysSplitOnlyIfTheCutsDivideTheNodes() {
         assertThat(headline(cut(healthy(3), "n1-n2")))
                 .isEqualTo("The link between n1 and n2 is cut, but writes go on.");

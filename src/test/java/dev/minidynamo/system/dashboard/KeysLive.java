@@ -25,10 +25,12 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.util.FileSystemUtils;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +41,15 @@ abstract class KeysLive {
 
     /** For work on 100,000 keys, on a busy machine. */
     private static final double LONG_MILLIS = 300_000;
+
+    /** Returns the length of a cell's bar in percent, and the cell's text. */
+    private static final String READ_BAR =
+            """
+            cell => {
+              const { value, max } = cell.querySelector('progress') ?? { value: 0, max: 1 };
+              return [Math.floor(100 * value / max), cell.textContent];
+            }
+            """;
 
     private Page page;
 
@@ -298,16 +309,10 @@ abstract class KeysLive {
 
         page.getByLabel("Restart n2").click();
         seen(share("customer/", "n2")).containsText(lack, patiently);
-        page.waitForFunction(
-"""
-() => {
-  const bar = document.querySelector('#all-rows [data-node=n2] progress')?.position;
-  const [, percent] = /catching up\\s+(\\d+) % caught up/.exec(document.querySelector('#node-n2').innerText) ?? [];
-  return bar > 0.2 && bar < 1 && Math.abs(100 * bar - percent) < 25;
-}\
-""",
-                null,
-                new Page.WaitForFunctionOptions().setTimeout(LONG_MILLIS).setPollingInterval(100));
+        cluster.await(
+                "the bar of n2 is near the estimate of the page Live",
+                Duration.ofMillis((long) LONG_MILLIS),
+                this::isBarNearEstimate);
         seen(page.locator("#guide")).hasAttribute("data-next", "", inTheEnd);
         assertThat(cluster.json("n2", "/debug/ae").get("total_pulled").asLong()).isLessThan(30_000);
 
@@ -320,5 +325,16 @@ abstract class KeysLive {
         seen(row("customer/").locator(".keys")).hasText("100,000");
         assertThat(page.evaluate("window.neverReloaded")).isEqualTo(true);
         assertThat(violations(page)).isEmpty();
+    }
+
+    private boolean isBarNearEstimate() {
+        List<?> total = (List<?>) page.locator("#all-rows [data-node=n2]").evaluate(READ_BAR);
+        int percent = ((Number) total.getFirst()).intValue();
+        Matcher estimate = Pattern.compile("(\\d+) % caught up").matcher(state());
+        if (percent <= 20 || percent == 100 || !estimate.find()) {
+            return false;
+        }
+        assertThat((String) total.getLast()).contains(" " + percent + " %");
+        return Math.abs(percent - Integer.parseInt(estimate.group(1))) < 25;
     }
 }
