@@ -4,6 +4,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
@@ -23,6 +24,7 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +75,9 @@ public final class SiblingHistoryChecker {
         private boolean mayHaveTakenPlace;
         private WriteOutcome outcome;
         private long answeredMillis;
-        private boolean mayBeLost;
+
+        /** The nodes that lost their power before they had to sync this write. */
+        private final BitSet unsyncedOn = new BitSet();
 
         Write(PlanStep.Request request, Key key, int value, boolean deletes, Siblings read) {
             this.id = request.id();
@@ -88,10 +92,6 @@ public final class SiblingHistoryChecker {
 
         boolean isAcknowledged() {
             return outcome instanceof WriteOutcome.Written;
-        }
-
-        boolean mustSurvive() {
-            return isAcknowledged() && !mayBeLost;
         }
 
         boolean neverTookPlace() {
@@ -116,6 +116,7 @@ public final class SiblingHistoryChecker {
     private final int maxContextChars;
     private final Map<Integer, Write> writes = new TreeMap<>();
     private final Set<Integer> writtenTwice = new HashSet<>();
+    private final BitSet lostDisks = new BitSet();
     private int acknowledged;
     private int reads;
     private int siblings;
@@ -329,14 +330,31 @@ public final class SiblingHistoryChecker {
         }
     }
 
-    /** P1: with {@code sync=interval(T)}, a power loss may take the writes of the last T. */
-    public void powerLost() {
+    public void powerLost(SimNode node) {
         if (cluster.spec.sync() instanceof SyncMode.Interval(long millis)) {
             long since = cluster.loop.nowMillis() - millis;
             for (Write write : writes.values()) {
-                write.mayBeLost |= write.outcome == null || write.answeredMillis >= since;
+                if (write.outcome == null || write.answeredMillis >= since) {
+                    write.unsyncedOn.set(node.index);
+                }
             }
         }
+    }
+
+    public void diskLost(SimNode node) {
+        lostDisks.set(node.index);
+    }
+
+    /**
+     * P1: with {@code sync=interval(T)}, a power loss takes a node's copy of the writes of the last
+     * T. Such a write may be gone only if W nodes have lost their copy or their disk.
+     */
+    private boolean mustSurvive(Write write) {
+        BitSet lostCopies = (BitSet) write.unsyncedOn.clone();
+        lostCopies.or(lostDisks);
+        return write.outcome instanceof WriteOutcome.Written(_, ReplicaAnswersReport rounds)
+                && (write.unsyncedOn.isEmpty()
+                        || lostCopies.cardinality() < rounds.stored().required());
     }
 
     /** S2 and S3 of what was found at any time; returns the numbers of the values. */
@@ -383,7 +401,7 @@ public final class SiblingHistoryChecker {
     public void checkEnd(Key key, Siblings held) {
         check(key, held);
         for (Write write : writes.values()) {
-            boolean replaces = write.key.equals(key) && write.mustSurvive();
+            boolean replaces = write.key.equals(key) && mustSurvive(write);
             InvariantViolation.check(
                     !replaces || Collections.disjoint(versions(held), write.sawVersions),
                     "S2",
@@ -404,7 +422,7 @@ public final class SiblingHistoryChecker {
         }
         for (Write write : writes.values()) {
             boolean stays = !write.deletes && write.ttlMillis == 0;
-            boolean owed = write.key.equals(key) && stays && write.mustSurvive();
+            boolean owed = write.key.equals(key) && stays && mustSurvive(write);
             InvariantViolation.check(
                     !owed || found.contains(write.value) || seen.contains(write.value),
                     "S1",

@@ -97,7 +97,22 @@ public final class SiblingSimulation implements SimClusterListener {
 
     @Override
     public void powerLost(SimNode node) {
-        history.powerLost();
+        history.powerLost(node);
+    }
+
+    @Override
+    public void destroyed(SimNode node) {
+        history.diskLost(node);
+    }
+
+    @Override
+    public void damaged(SimNode node) {
+        history.diskLost(node);
+    }
+
+    @Override
+    public void removed(SimNode node) {
+        history.diskLost(node);
     }
 
     private void live() {
