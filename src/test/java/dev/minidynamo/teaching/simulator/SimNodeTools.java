@@ -109,8 +109,17 @@ public final class SimNodeTools {
                 .anyMatch(named -> durablyHolds(named.getValue().durable, bytes));
     }
 
+    /**
+     * Searches from the end, because the bytes are mostly new. Horspool's skips pay off, because
+     * the invariants search after each write, and a segment ends with many zeros.
+     */
     private static boolean durablyHolds(byte[] file, byte[] bytes) {
-        for (int i = file.length - bytes.length; i >= 0; i--) { // What is asked for is mostly new.
+        int[] skips = new int[256];
+        Arrays.fill(skips, bytes.length);
+        for (int i = bytes.length - 1; i > 0; i--) {
+            skips[bytes[i] & 0xff] = i;
+        }
+        for (int i = file.length - bytes.length; i >= 0; i -= skips[file[i] & 0xff]) {
             if (file[i] == bytes[0]
                     && Arrays.equals(file, i, i + bytes.length, bytes, 0, bytes.length)) {
                 return true;
