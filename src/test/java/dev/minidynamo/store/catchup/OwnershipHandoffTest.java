@@ -13,6 +13,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -23,6 +24,7 @@ class OwnershipHandoffTest {
     private final Story story = Story.ofNodes(5).asInProduction().seed(3).start();
 
     @Test
+    @Tag("slow")
     void afterAChangeOfTheRingEachKeyIsOnItsOwnersOnly() {
 
         for (int i = 0; i < 1_000; i++) {
@@ -87,6 +89,7 @@ class OwnershipHandoffTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatStopsDuringAHandOverEndsInOrder() {
 
         for (int i = 0; i < 1_000; i++) {

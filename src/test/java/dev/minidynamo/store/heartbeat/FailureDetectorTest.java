@@ -13,6 +13,7 @@ import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -191,6 +192,7 @@ class FailureDetectorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @Tag("slow")
     void aNetworkThatLosesEveryFifthMessageMakesNobodyDown(long seed) {
         HeartbeatFixture net = started(seed, 3);
         net.loss = 0.2;

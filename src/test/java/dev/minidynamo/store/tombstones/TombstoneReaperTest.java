@@ -21,6 +21,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -104,6 +105,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsReapedWhileAnOlderHintMayStillBeDelivered() {
         story.pauseHints(nonOwner());
         story.node(nonOwner())
@@ -119,6 +121,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsReapedWhileAnOwnerLacksTheDelete() {
         story.nodes().forEach(node -> story.node(node).antiEntropy().setEnabled(false));
         story.plant(owner(0), KEY, tombstone);
@@ -141,6 +144,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void aTombstoneThatComesBackAfterItsReapingIsReapedAgain() {
         putOnOwners(tombstone);
         story.waitUntil(() -> story.node(owner(0)).reaper().status().reaped() == 1, PASSES);
@@ -154,6 +158,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void thousandsOfTombstonesLeaveInOnePass() {
         for (int i = 0; i < 2_000; i++) {
             Key key = key(i);
@@ -186,6 +191,7 @@ class TombstoneReaperTest {
      */
     @ParameterizedTest
     @CsvSource({"60, 11, 0", "60, 2, 60", "3, 11, 3"})
+    @Tag("slow")
     void aLongVersionVectorIsShortenedAfterTenQuietMinutes(int entries, int minutes, int left) {
         Siblings cart = Siblings.NONE;
         for (int chain = 0; chain < entries; chain++) {

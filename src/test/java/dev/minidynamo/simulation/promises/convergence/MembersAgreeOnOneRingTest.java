@@ -29,6 +29,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.state.RingFile;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -141,6 +142,7 @@ class MembersAgreeOnOneRingTest {
 
     @Test
     @DisplayName("A change is not called done where another ring has won")
+    @Tag("slow")
     void aChangeIsNotDoneWhereAnotherRingHasWon() {
         Membership now = ring(N1);
         Membership rival = new Membership(now.epoch() + 2, now.config(), id(N3), false);

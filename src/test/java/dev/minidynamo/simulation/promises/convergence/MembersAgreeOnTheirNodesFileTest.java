@@ -29,6 +29,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -149,6 +150,7 @@ class MembersAgreeOnTheirNodesFileTest {
      * changes has joined without a file.
      */
     @Test
+    @Tag("slow")
     void theQuorumsOfTheFileComeToHold() {
         Story four = Story.ofNodes(4).start();
         four.killFor(N1, seconds(10));

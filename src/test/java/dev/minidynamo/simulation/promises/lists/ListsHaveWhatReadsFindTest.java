@@ -28,6 +28,7 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -190,6 +191,7 @@ class ListsHaveWhatReadsFindTest {
     /** P15 with N=1: a key moves from a node that lists late to one that has listed already. */
     @ParameterizedTest
     @EnumSource(QuorumMode.class)
+    @Tag("slow")
     void aListHasEveryKeyWhileAMemberLeaves(QuorumMode mode) {
         Story story = Story.ofNodes(3).n(1).r(1).w(1).start();
         List<Key> keys = keys(0, 150);

@@ -155,6 +155,7 @@ class WorkPerWriteIsBoundedTest {
     }
 
     @Test
+    @Tag("slow")
     void aWriteCostsTheSameHoweverManyHintsWaitForADeadPeer() {
         assertThat(workPerWrite(Peer.DEAD, MANY)).isLessThan(1.2 * workPerWrite(Peer.DEAD, FEW));
     }
