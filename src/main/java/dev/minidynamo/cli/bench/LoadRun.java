@@ -133,16 +133,15 @@ public final class LoadRun {
         if (load) {
             load();
         }
-        phase = Phase.WARM_UP;
-        pacer.start();
+        long from = begin(options.warmUp.isZero() ? Phase.MEASURE : Phase.WARM_UP);
         List<LoadClient> clients = startClients();
         double seconds;
         double rise;
         try {
-            double _ = reportProgress("warming up", options.warmUp);
-            pacer.start();
-            phase = Phase.MEASURE;
-            long from = System.nanoTime();
+            if (phase == Phase.WARM_UP) {
+                double _ = reportProgress("warming up", options.warmUp);
+                from = begin(Phase.MEASURE);
+            }
             rise = reportProgress("measuring", options.duration);
             seconds = (System.nanoTime() - from) / 1e9;
             long late = clients.stream().filter(LoadClient::isLate).count();
@@ -158,6 +157,13 @@ public final class LoadRun {
             } while (!client.join(Duration.ofMillis(50)));
         }
         return BenchResult.of(this, errors, seconds, rise);
+    }
+
+    /** Begins a paced phase, and returns the {@link System#nanoTime} of its beginning. */
+    private long begin(Phase next) {
+        pacer.start();
+        phase = next;
+        return System.nanoTime();
     }
 
     private static void requireResolvable(URI target) {
