@@ -96,12 +96,13 @@ public record ConsoleForm(
         if (!reads() && !context.isEmpty()) {
             curl += "-H " + quoted(KeyHeaders.CONTEXT + ": " + context) + " ";
         }
-        String url = quoted(server + query().pathOf(request()));
+        KeyLine request = request();
+        String url = quoted(server + query().pathOf(request));
         if (!puts()) {
             return curl + (reads() ? "" : "-X DELETE ") + url;
         }
         String put = curl + "-X PUT -H " + quoted("Content-Type: " + contentType());
-        byte[] bytes = bytes();
+        byte[] bytes = request.values().getFirst().bytes();
         boolean asTyped = Arrays.equals(bytes, value.getBytes(StandardCharsets.UTF_8));
         if (asTyped && bytes.length < MAX_ARGUMENT_BYTES) {
             return put + " --data-raw " + quoted(value) + " " + url;

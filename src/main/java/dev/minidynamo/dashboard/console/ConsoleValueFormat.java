@@ -4,6 +4,7 @@ import dev.minidynamo.api.JsonLineReader;
 import dev.minidynamo.api.ValueTextDecoder;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -72,7 +73,7 @@ public enum ConsoleValueFormat {
 
     private static byte[] hex(String text) {
         try {
-            return HexFormat.of().parseHex(text.replaceAll("\\s+", ""));
+            return HexFormat.of().parseHex(StringUtils.trimAllWhitespace(text));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "The value is not valid hex; it must be pairs of the digits 0 to f.", e);
