@@ -92,6 +92,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsReapedWhileANodeIsDown() {
         story.kill(nonOwner());
         story.waitFor(seconds(5));
@@ -136,6 +137,7 @@ class TombstoneReaperTest {
     }
 
     @Test
+    @Tag("slow")
     void anOlderCopyOnANonOwnerDelaysTheRemovalOfATombstone() {
         putOnOwners(tombstone);
         story.plant(nonOwner(), KEY, story.copies().value(days(12), 5));

@@ -11,6 +11,7 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimDisk.Operation;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -239,6 +240,7 @@ class SegmentedLogTest {
     }
 
     @Test
+    @Tag("slow")
     @DisplayName(
             "P1, P12: a log acknowledges no more unsynced records than a start keeps in memory")
     void unsyncedRecordsHaveALimit() {
