@@ -20,13 +20,16 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.PendingAnswer;
+import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryTerms;
 import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,7 +191,34 @@ class ListsHaveWhatReadsFindTest {
         assertThat(second.entries().getFirst().key()).isEqualTo(keys.get(2));
     }
 
-    /** P15 with N=1: a key moves from a node that lists late to one that has listed already. */
+    /** With N=1, keys move from a node that lists late to nodes that have listed already. */
+    @ParameterizedTest
+    @EnumSource(QuorumMode.class)
+    void aListHasTheKeysThatMoveWhileItWaitsForTheirFormerOwner(QuorumMode mode) {
+        Story story = Story.ofNodes(3).n(1).r(1).w(1).startWithKeys(30);
+        story.decideFates((to, request) ->
+                to == N3 && request instanceof Request.ListKeys
+                        ? RequestFate.queuedFor(millis(700))
+                        : RequestFate.SENT);
+        story.beginRingChange(N1, leaving(N3));
+        story.waitUntil(() -> story.node(N1).ring().members().leaving() != null, seconds(5));
+
+        OperationOptions patient = new OperationOptions(1, mode, seconds(5));
+        PendingAnswer<ListOutcome> list = story.clientOf(N1).list(1_000, patient);
+        assertThat(story.node(N3).store().queries().liveKeys()).isPositive();
+        story.waitFor(millis(700));
+        assertThat(story.node(N3).store().queries().liveKeys()).isZero();
+        story.waitFor(millis(100));
+        assertThat(story.node(N1).ring().members().leaving())
+                .as("the leaving node, since a list begins again on a new ring")
+                .isNotNull();
+
+        assertThat(story.waitForAnswer(list, seconds(5)))
+                .isInstanceOfSatisfying(
+                        ListOutcome.Page.class, page -> assertThat(page.entries()).hasSize(30));
+    }
+
+    /** With N=1, each key has only one copy to find. */
     @ParameterizedTest
     @EnumSource(QuorumMode.class)
     @Tag("slow")

@@ -80,6 +80,14 @@ class DeadlinesHoldWithWrongClocksTest {
         assertThat(put(N2, KEY, timeAt(N1) + 2_500)).isWritten();
     }
 
+    /** The version of such a node is a little behind the time of the cluster. */
+    @Test
+    void aNodeWithASlowClockRejectsAWriteThatIsOnlyJustLate() {
+        story.moveClock(N1, -HOUR);
+        story.waitFor(seconds(15));
+        assertThat(put(N1, CART, timeAt(N2) - 100)).isRejected();
+    }
+
     /**
      * A write of a cart waits at the paused n1, whose clock is behind, until long after its
      * deadline.
@@ -87,7 +95,6 @@ class DeadlinesHoldWithWrongClocksTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 60_000})
     void aLateWriteAtASlowClockAddsNoValue(long behindMillis) {
-
         story.moveClock(N1, -behindMillis);
         story.waitFor(seconds(5));
         long deadline = story.node(N1).coordinator().versionMillis() + 2_500;
