@@ -210,7 +210,7 @@ class ListsHaveWhatReadsFindTest {
         assertThat(story.node(N3).store().queries().liveKeys()).isZero();
         story.waitFor(millis(100));
         assertThat(story.node(N1).ring().members().leaving())
-                .as("the leaving node, since a list begins again on a new ring")
+                .as("n3 is still leaving; a new ring would restart the list")
                 .isNotNull();
 
         assertThat(story.waitForAnswer(list, seconds(5)))

@@ -80,7 +80,7 @@ class DeadlinesHoldWithWrongClocksTest {
         assertThat(put(N2, KEY, timeAt(N1) + 2_500)).isWritten();
     }
 
-    /** The version of such a node is a little behind the time of the cluster. */
+    /** The version that n1 assigns is before the deadline, but the cluster's time is after it. */
     @Test
     void aNodeWithASlowClockRejectsAWriteThatIsOnlyJustLate() {
         story.moveClock(N1, -HOUR);
