@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
@@ -24,13 +25,15 @@ public final class JoinTask {
     private final Node node;
     private final Scheduler loop;
     private final Member self;
+    private final ServerProcess process;
     private String lastReason = "";
     private String lastLoggedReason = "";
 
-    public JoinTask(Node node, Scheduler loop, Member self) {
+    public JoinTask(Node node, Scheduler loop, Member self, ServerProcess process) {
         this.node = node;
         this.loop = loop;
         this.self = self;
+        this.process = process;
     }
 
     public void requestJoin() {
@@ -77,7 +80,7 @@ public final class JoinTask {
                     "{} ends because another node with this name has joined, at {}.",
                     self.id(),
                     address);
-            Thread.ofPlatform().start(() -> System.exit(CommandException.USAGE));
+            process.exit(CommandException.USAGE);
         }
     }
 }

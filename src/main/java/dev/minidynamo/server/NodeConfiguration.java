@@ -8,6 +8,7 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.server.runtime.SystemClock;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
@@ -70,29 +71,31 @@ public class NodeConfiguration {
     private final Settings settings;
     private final ClusterConfig cluster;
     private final NodeId self;
+    private final ServerProcess process;
 
-    NodeConfiguration(Settings settings, ClusterConfig cluster) {
+    NodeConfiguration(Settings settings, ClusterConfig cluster, ServerProcess process) {
+        this.process = process;
         this.settings = settings;
         this.cluster = cluster;
         this.self = new NodeId(settings.id());
     }
 
     /** Ends the process at once, because its memory may be corrupt. The log on disk is correct. */
-    private static void halt(String reason) {
+    private void halt(String reason) {
         try {
             LOG.error("{} The process ends.", reason);
         } finally { // logging can fail if a class cannot be loaded
-            Runtime.getRuntime().halt(EXIT_FATAL);
+            process.halt(EXIT_FATAL);
         }
     }
 
-    private static void halt(Throwable bug) {
+    private void halt(Throwable bug) {
         halt("A bug: " + bug + ".");
     }
 
     @Bean
     EventLoop eventLoop() {
-        return new EventLoop("node-" + self, NodeConfiguration::halt).start();
+        return new EventLoop("node-" + self, this::halt).start();
     }
 
     @Bean
@@ -102,22 +105,22 @@ public class NodeConfiguration {
 
     @Bean
     DiskWorkerThread logWorker(EventLoop loop) {
-        return new DiskWorkerThread("log-" + self, loop, NodeConfiguration::halt);
+        return new DiskWorkerThread("log-" + self, loop, this::halt);
     }
 
     @Bean
     DiskWorkerThread hintWorker(EventLoop loop) {
-        return new DiskWorkerThread("hints-" + self, loop, NodeConfiguration::halt);
+        return new DiskWorkerThread("hints-" + self, loop, this::halt);
     }
 
     @Bean
     DiskWorkerThread backgroundWorker(EventLoop loop) {
-        return new DiskWorkerThread("background-" + self, loop, NodeConfiguration::halt);
+        return new DiskWorkerThread("background-" + self, loop, this::halt);
     }
 
     @Bean
     DiskWorkerThread readWorker(EventLoop loop) {
-        return new DiskWorkerThread("reads-" + self, loop, NodeConfiguration::halt);
+        return new DiskWorkerThread("reads-" + self, loop, this::halt);
     }
 
     @Bean
@@ -154,7 +157,7 @@ public class NodeConfiguration {
                         readWorker,
                         new SecureRandom(),
                         transport,
-                        NodeConfiguration::halt,
+                        this::halt,
                         LOG::info);
         return assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), environment);
     }

@@ -5,6 +5,7 @@ import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.log.OutageLog;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.membership.NodesFileDifference;
@@ -36,6 +37,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final EventLoopCaller loopCaller;
     private final HttpTransport transport;
     private final LinkFaults linkFaults;
+    private final ServerProcess process;
     private final long drainMillis;
     private final NodesFileDifference.Source fileSource;
     private Scheduler.Timer outageLogTimer = () -> {};
@@ -46,12 +48,14 @@ public class NodeLifecycle implements SmartLifecycle {
             EventLoop loop,
             HttpTransport transport,
             LinkFaults linkFaults,
+            ServerProcess process,
             ApiOptions options,
             ObjectProvider<NodesFileDifference.Source> fileSource) {
         this.node = node;
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
+        this.process = process;
         this.drainMillis = options.timeouts().drainMillis();
         this.fileSource = fileSource.getIfAvailable(() -> NodesFileDifference.Source.DEFAULT);
     }
@@ -93,7 +97,7 @@ public class NodeLifecycle implements SmartLifecycle {
         LOG.info(
                 "{} has left the ring and handed over its data. The process ends.",
                 node.options().self());
-        Thread.ofPlatform().name("left-the-ring").start(() -> System.exit(0));
+        process.exit(0);
     }
 
     @Override

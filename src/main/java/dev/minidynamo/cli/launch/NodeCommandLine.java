@@ -87,9 +87,9 @@ public final class NodeCommandLine {
         return command;
     }
 
-    /** Creates the {@link JvmClassCache} of this program in the background, for later commands. */
+    /** Creates the {@link JvmClassCache} of the nodes in the background, for later commands. */
     public static void createClassCacheLater() {
-        Path jar = UnpackedProgramCache.unpackedJar(UnpackedProgramLoader.originalClassPath());
+        Path jar = LAST_COMPLETE.get(UnpackedProgramLoader.originalClassPath());
         if (jar != null) {
             new JvmClassCache(jar).createLater();
         }

@@ -2,6 +2,7 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.setup.ListenAddressResolver;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandException;
@@ -104,7 +105,7 @@ final class AgentCommand extends AbstractServerCommand {
                         settings.dataOf(node.id()),
                         joins ? List.of("--join=" + String.join(",", settings.join())) : List.of(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        return new Startup(
-                launcher, launcher.start(AbstractServerCommand.nodeClient(settings, tls), null));
+        NodeClient http = AbstractServerCommand.nodeClient(settings, tls);
+        return new Startup(launcher, launcher.start(http, null, context.getBeanFactory()));
     }
 }

@@ -80,7 +80,8 @@ final class LocalCluster implements NewNodePlanner {
         LocalCluster local = new LocalCluster(nodes, settings, file);
         local.planAll(members);
         folders(settings).update(members);
-        return new Startup(members, http, nodes.start(http, local), nodes);
+        return new Startup(
+                members, http, nodes.start(http, local, context.getBeanFactory()), nodes);
     }
 
     private static void announce(NodeProcessLauncher nodes, ApplicationContext context) {

@@ -16,6 +16,7 @@ import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -105,7 +106,8 @@ public final class NodeApplication {
         Node node = context.getBean(Node.class);
         if (membership.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);
-            loop.execute(new JoinTask(node, loop, membership.self())::requestJoin);
+            ServerProcess process = context.getBean(ServerProcess.class);
+            loop.execute(new JoinTask(node, loop, membership.self(), process)::requestJoin);
         } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
             LOG.warn(
                     "{} was removed from the ring and serves no keys. To join again, move its"

@@ -2,20 +2,24 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.launch.NodeCommandLine;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ChildProcessStarter;
 import dev.minidynamo.dashboard.process.NewNodePlanner;
 import dev.minidynamo.dashboard.process.NodeLaunchSpec;
 import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.NodeStarter;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,27 +108,33 @@ final class NodeProcessLauncher {
             arguments.add("--insecure=true");
         }
         arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
-        return new NodeLaunchSpec(
-                node.id(),
-                node.address(),
-                () -> NodeCommandLine.ofThisProgram(settings.heap(), arguments),
-                settings.drain());
+        return new NodeLaunchSpec(node.id(), node.address(), arguments, settings.drain());
     }
 
-    /** Starts all planned nodes. Without a planner, no nodes can be added later. */
-    ProcessSupervisor start(NodeClient http, @Nullable NewNodePlanner planner) {
+    /**
+     * Starts all planned nodes: as child processes, unless there is a {@link NodeStarter} among the
+     * beans. Without a planner, no nodes can be added later.
+     */
+    ProcessSupervisor start(NodeClient http, @Nullable NewNodePlanner planner, BeanFactory beans) {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
                         cluster,
                         launchSpecs,
+                        beans.getBeanProvider(NodeStarter.class)
+                                .getIfAvailable(this::childProcessStarter),
                         http,
                         (node, line) -> printFrom(node.value(), line),
                         planner);
         supervisor = started;
         started.onEvent(this::print);
-        Runtime.getRuntime().addShutdownHook(new Thread(started::close, "fleet-stop"));
+        beans.getBean(ServerProcess.class).atExit(started::close);
         started.start();
         return started;
+    }
+
+    private NodeStarter childProcessStarter() {
+        return new ChildProcessStarter(
+                arguments -> NodeCommandLine.ofThisProgram(settings.heap(), arguments));
     }
 
     private synchronized void print(NodeProcessEvent event) {

@@ -5,6 +5,7 @@ import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.config.UnknownSettingsCheck;
+import dev.minidynamo.server.runtime.ServerProcess;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +61,9 @@ public interface SpringApplicationSetup {
         SecretLogFilter.install(settings);
         ManagementSettings.allowComponentsOfOtherProcesses(context.getEnvironment());
         context.getBeanFactory().registerSingleton("settings", settings);
+        if (!context.containsBean("serverProcess")) {
+            context.getBeanFactory().registerSingleton("serverProcess", ServerProcess.JVM);
+        }
         warnings.addAll(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));

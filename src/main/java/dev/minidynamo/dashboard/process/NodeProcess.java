@@ -10,6 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The process of one node on this machine, as a state machine. {@link ProcessSupervisor} calls
@@ -53,9 +55,16 @@ public final class NodeProcess implements NodeProcessControl {
     /** A signal usually acts at once. This leaves room for a busy machine. */
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
+    /**
+     * The pattern of output lines with a reason for the end of the process: a refused start, an
+     * error in the log, an unreadable jar, or an exhausted heap.
+     */
+    private static final Pattern ERROR_LINE =
+            Pattern.compile("(?:mini-dynamo:|\\S+ ERROR|Error:|Terminating due to) (.+)");
+
     /** The objects that a process needs; {@code log} receives each line of its output. */
     record Dependencies(
-            OsProcessOperations system,
+            NodeStarter starter,
             Predicate<String> answers,
             Duration longestPause,
             BiConsumer<NodeId, String> log,
@@ -63,10 +72,12 @@ public final class NodeProcess implements NodeProcessControl {
 
     private final NodeLaunchSpec launchSpec;
     private final Dependencies dependencies;
-    private final OsProcessOperations os;
+
     private volatile NodeProcessView view;
-    private @Nullable Process process;
-    private @Nullable ProcessOutput output;
+    private @Nullable RunningNode process;
+
+    /** The last error that the current process has printed, or an empty text. */
+    private volatile String lastError = "";
 
     /** The state that the user wants: up, stopped or killed. */
     private ProcessState desiredState = ProcessState.STOPPED;
@@ -87,7 +98,7 @@ public final class NodeProcess implements NodeProcessControl {
     NodeProcess(NodeLaunchSpec launchSpec, Dependencies dependencies) {
         this.launchSpec = launchSpec;
         this.dependencies = dependencies;
-        this.os = dependencies.system();
+
         this.view = viewOf(ProcessState.STOPPED, "");
     }
 
@@ -106,7 +117,7 @@ public final class NodeProcess implements NodeProcessControl {
                 exitStatus,
                 restarts,
                 note,
-                os.canPause());
+                dependencies.starter().canPause());
     }
 
     private void enter(ProcessState next, String note, String text) {
@@ -127,44 +138,25 @@ public final class NodeProcess implements NodeProcessControl {
     @Override
     public synchronized void stop() {
         desiredState = ProcessState.STOPPED;
-        Process current = process;
+        RunningNode current = process;
         if (current != null) {
             if (view.state() != ProcessState.PAUSED) {
-                terminate(current);
-                boolean _ = awaitExit(current, launchSpec.drain().plus(STOP_TIMEOUT));
+                current.terminate();
+                boolean _ = current.awaitExit(launchSpec.drain().plus(STOP_TIMEOUT));
             }
             kill(current);
-        }
-    }
-
-    /**
-     * Asks the process to end. On systems without SIGTERM, such as Windows, closes the standard
-     * input of the node instead; the node then ends.
-     */
-    private static void terminate(Process current) {
-        try {
-            if (current.supportsNormalTermination()) {
-                current.toHandle().destroy(); // Process.destroy() would also close the pipes
-            } else {
-                current.getOutputStream().close();
-            }
-        } catch (IOException e) {
-            current.destroyForcibly();
         }
     }
 
     @Override
     public synchronized NodeProcessView act(Action action) {
         // Report an exit since the last tick as a crash, not as the result of this action.
-        // The handle asks the operating system, while Process.isAlive() may lag behind.
-        if (process != null
-                && !process.toHandle().isAlive()
-                && awaitExit(process, SIGNAL_TIMEOUT)) {
+        if (process != null && hasEnded(process)) {
             onExit(process);
         }
         switch (action) {
             case KILL -> {
-                Process current = requireRunning("killed");
+                RunningNode current = requireRunning("killed");
                 desiredState = ProcessState.KILLED;
                 kill(current);
             }
@@ -174,8 +166,8 @@ public final class NodeProcess implements NodeProcessControl {
                 start();
             }
             case PAUSE -> {
-                Process current = requireRunning("paused");
-                if (!os.canPause()) {
+                RunningNode current = requireRunning("paused");
+                if (!dependencies.starter().canPause()) {
                     throw new ControlException(
                             id() + " cannot be paused, because this system has no SIGSTOP.");
                 }
@@ -197,7 +189,7 @@ public final class NodeProcess implements NodeProcessControl {
         return id() + " is " + view.state().word();
     }
 
-    private Process requireRunning(String verb) {
+    private RunningNode requireRunning(String verb) {
         if (process == null) {
             throw new ControlException(describeState() + ", so it cannot be " + verb + ".");
         }
@@ -205,17 +197,17 @@ public final class NodeProcess implements NodeProcessControl {
     }
 
     /** Pauses or resumes the process with a signal, and waits until the process has reacted. */
-    private void signal(Process current, ProcessState target) {
+    private void signal(RunningNode current, ProcessState target) {
         boolean stop = target == ProcessState.PAUSED;
         String name = stop ? "STOP" : "CONT";
         try {
-            os.signal(name, current.pid());
+            current.setPaused(stop);
         } catch (IOException e) {
             throw new ControlException(
                     id() + " could not be sent SIG" + name + ": " + e.getMessage(), e);
         }
         long deadline = System.nanoTime() + SIGNAL_TIMEOUT.toNanos();
-        while (os.stopped(current.pid()).orElse(stop) != stop) {
+        while (current.isPaused().orElse(stop) != stop) {
             if (System.nanoTime() > deadline) {
                 throw new ControlException(id() + " did not react to the signal in time.");
             }
@@ -233,20 +225,20 @@ public final class NodeProcess implements NodeProcessControl {
 
     @Override
     public synchronized void tick() {
-        Process current = process;
+        RunningNode current = process;
         if (current == null) {
             restartIfDue();
-        } else if (!current.isAlive()) {
+        } else if (hasEnded(current)) {
             onExit(current);
         } else if (view.state() == ProcessState.PAUSED) {
             // macOS does not report whether a process is paused. There, an answer shows that
             // it runs again.
-            if (!os.stopped(current.pid()).orElseGet(() -> !isHealthy())) {
+            if (!current.isPaused().orElseGet(() -> !isHealthy())) {
                 enter(stateAfterResume(), "", "was resumed");
             } else if (System.currentTimeMillis() >= resumeAtMillis) {
                 signal(current, stateAfterResume());
             }
-        } else if (os.stopped(current.pid()).orElse(false)) {
+        } else if (current.isPaused().orElse(false)) {
             enter(ProcessState.PAUSED, "", "was paused");
         } else if (view.state() == ProcessState.STARTING && isHealthy()) {
             answered = true;
@@ -255,6 +247,10 @@ public final class NodeProcess implements NodeProcessControl {
             String text = "is up after %.1f s, pid %d".formatted(seconds, current.pid());
             enter(ProcessState.UP, "", text);
         }
+    }
+
+    private static boolean hasEnded(RunningNode current) {
+        return !current.isAlive() && current.awaitExit(SIGNAL_TIMEOUT);
     }
 
     private boolean isHealthy() {
@@ -275,13 +271,12 @@ public final class NodeProcess implements NodeProcessControl {
     private void spawn() {
         startedMillis = System.currentTimeMillis();
         answered = false;
+        lastError = "";
         try {
-            Process started = os.spawn(launchSpec.command().get());
+            RunningNode started = dependencies.starter().start(launchSpec, this::onOutput);
             process = started;
             enter(ProcessState.STARTING, "", "is starting, pid " + started.pid());
-            output =
-                    new ProcessOutput(
-                            started, "log-" + id(), line -> dependencies.log().accept(id(), line));
+
         } catch (IOException e) {
             enter(
                     ProcessState.CRASHED,
@@ -290,29 +285,28 @@ public final class NodeProcess implements NodeProcessControl {
         }
     }
 
-    private void kill(Process current) {
-        current.destroyForcibly();
-        if (!awaitExit(current, SIGNAL_TIMEOUT)) {
+    private void onOutput(String line) {
+        Matcher error = ERROR_LINE.matcher(line);
+        if (error.matches()) {
+            lastError = error.group(1);
+        }
+        dependencies.log().accept(id(), line);
+    }
+
+    private void kill(RunningNode current) {
+        current.kill();
+        if (!current.awaitExit(SIGNAL_TIMEOUT)) {
             throw new ControlException(id() + " did not end after SIGKILL.");
         }
         onExit(current);
     }
 
-    private static boolean awaitExit(Process current, Duration timeout) {
-        try {
-            return current.waitFor(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void onExit(Process current) {
+    private void onExit(RunningNode current) {
         process = null;
-        int status = current.exitValue();
+        int status = current.exitStatus();
         exitStatus = status;
         String cause = "ended by itself, exit status " + status;
-        String reason = status >= SIGNAL_STATUS_BASE || output == null ? "" : output.reason();
+        String reason = status >= SIGNAL_STATUS_BASE ? "" : lastError;
         if (System.currentTimeMillis() - startedMillis >= STABLE_MILLIS) {
             backoffMillis = FIRST_BACKOFF_MILLIS;
         }

@@ -50,16 +50,17 @@ public final class ProcessSupervisor implements AutoCloseable {
     private ProcessSupervisor(
             ClusterConfig cluster,
             NodeClient http,
-            @Nullable BiConsumer<NodeId, String> log,
+            @Nullable NodeStarter starter,
+            BiConsumer<NodeId, String> log,
             @Nullable NewNodePlanner planner) {
         this.http = http;
         this.members = cluster.ids();
         this.planner = planner;
         this.processDependencies =
-                log == null
+                starter == null
                         ? null
                         : new NodeProcess.Dependencies(
-                                new OsProcessOperations(),
+                                starter,
                                 http::isHealthy,
                                 NodeProcess.MAX_PAUSE,
                                 log,
@@ -73,17 +74,19 @@ public final class ProcessSupervisor implements AutoCloseable {
     public static ProcessSupervisor ofProcesses(
             ClusterConfig cluster,
             List<NodeLaunchSpec> launchSpecs,
+            NodeStarter starter,
             NodeClient http,
             BiConsumer<NodeId, String> log,
             @Nullable NewNodePlanner planner) {
-        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, log, planner);
+        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, starter, log, planner);
         launchSpecs.forEach(launchSpec -> supervisor.nodes.add(supervisor.newProcess(launchSpec)));
         return supervisor;
     }
 
     /** Creates a supervisor of nodes that are controlled by the agents in nodes.json. */
     public static ProcessSupervisor ofAgents(ClusterConfig cluster, NodeClient http) {
-        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, null, null);
+        ProcessSupervisor supervisor =
+                new ProcessSupervisor(cluster, http, null, (_, _) -> {}, null);
         supervisor.updateMembers(cluster);
         return supervisor;
     }

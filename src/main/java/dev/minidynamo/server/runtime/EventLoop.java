@@ -188,10 +188,10 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         }
         round.clear();
         long now = System.nanoTime();
-        while (!timers.isEmpty() && timers.element().dueNanos - now <= 0) {
+        while (!stopped && !timers.isEmpty() && timers.element().dueNanos - now <= 0) {
             timers.remove().task.run();
         }
-        if (idle || ++busyRounds >= MAX_BUSY_ROUNDS) {
+        if (!stopped && (idle || ++busyRounds >= MAX_BUSY_ROUNDS)) {
             busyRounds = 0;
             for (Runnable task = whenIdle.poll(); task != null; task = whenIdle.poll()) {
                 task.run();

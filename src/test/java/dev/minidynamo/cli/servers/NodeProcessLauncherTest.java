@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ChildProcessStarter;
 import dev.minidynamo.dashboard.process.NodeLaunchSpec;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.StandardEnvironment;
@@ -61,8 +65,16 @@ class NodeProcessLauncherTest {
         NodeProcessLauncher nodes =
                 new NodeProcessLauncher(
                         new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
-        nodes.add(new NodeLaunchSpec(N1, address, () -> List.of("sleep", "60")));
-        try (ProcessSupervisor supervisor = nodes.start(new NodeClient(null, null, null), null)) {
+        nodes.add(new NodeLaunchSpec(N1, address, List.of("sleep", "60")));
+        BeanFactory beans =
+                new StaticListableBeanFactory(
+                        Map.of(
+                                "process",
+                                ServerProcess.JVM,
+                                "starter",
+                                new ChildProcessStarter(command -> command)));
+        try (ProcessSupervisor supervisor =
+                nodes.start(new NodeClient(null, null, null), null, beans)) {
             await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
             assertThat(output).contains("n1 is starting").doesNotContain("is up");
             nodes.awaitUp();

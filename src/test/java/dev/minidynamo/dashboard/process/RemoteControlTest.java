@@ -215,9 +215,15 @@ class RemoteControlTest {
         server.stubFor(delete("/admin/links").willReturn(aResponse().withStatus(500)));
 
         List<NodeLaunchSpec> n2 =
-                List.of(new NodeLaunchSpec(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
+                List.of(new NodeLaunchSpec(N2, "127.0.0.1:1", List.of("sleep", "60")));
         try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
+                ProcessSupervisor.ofProcesses(
+                        cluster(),
+                        n2,
+                        new ChildProcessStarter(command -> command),
+                        HTTP,
+                        (node, line) -> {},
+                        null)) {
             supervisor.updateMembers(cluster());
             supervisor.start();
 
