@@ -88,9 +88,12 @@ public final class LocalCopiesController {
         return this.<KeyFolderPage>read(done ->
                 node.store()
                         .queries()
-                        .folderScan(
-                                node.ring(), query, node.failureDetector().clusterMillis(), since)
-                        .run(done));
+                        .countFolders(
+                                node.ring(),
+                                query,
+                                node.failureDetector().clusterMillis(),
+                                since,
+                                done));
     }
 
     private static NodeId node(String name) {

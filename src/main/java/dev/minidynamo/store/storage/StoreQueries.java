@@ -7,8 +7,9 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.index.IndexChangeListener;
 import dev.minidynamo.store.storage.index.IndexEntryPage;
+import dev.minidynamo.store.storage.index.KeyFolderCounter;
+import dev.minidynamo.store.storage.index.KeyFolderPage;
 import dev.minidynamo.store.storage.index.KeyFolderQuery;
-import dev.minidynamo.store.storage.index.KeyFolderScan;
 import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.store.storage.index.KeyRangeScan;
 import dev.minidynamo.store.storage.index.MerkleLeafEntry;
@@ -29,11 +30,13 @@ public final class StoreQueries {
     private final KeyIndex index;
     private final Scheduler scheduler;
     private final LongSupplier expiryMillis;
+    private final KeyFolderCounter folders;
 
     StoreQueries(IndexedCellLog cells, Scheduler scheduler, LongSupplier expiryMillis) {
         this.cells = cells;
         this.index = cells.index();
         this.scheduler = scheduler;
+        this.folders = new KeyFolderCounter(scheduler, index);
         this.expiryMillis = expiryMillis;
     }
 
@@ -82,10 +85,14 @@ public final class StoreQueries {
         new KeyRangeScan(scheduler, indexes, request, expiryMillis.getAsLong()).run(done);
     }
 
-    /** Prepares a count of the keys by folder; see {@link KeyFolderScan}. */
-    public KeyFolderScan folderScan(
-            Ring ring, KeyFolderQuery query, long nowMillis, long sinceMillis) {
-        return new KeyFolderScan(scheduler, index, ring, query, nowMillis, sinceMillis);
+    /** Counts the keys by folder; see {@link KeyFolderCounter#count}. */
+    public void countFolders(
+            Ring ring,
+            KeyFolderQuery query,
+            long nowMillis,
+            long sinceMillis,
+            Consumer<KeyFolderPage> done) {
+        folders.count(ring, query, nowMillis, sinceMillis, done);
     }
 
     public long liveKeys() {

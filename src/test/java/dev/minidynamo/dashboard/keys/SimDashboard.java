@@ -29,7 +29,6 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.index.KeyFolderPage;
 import dev.minidynamo.store.storage.index.KeyFolderQuery;
-import dev.minidynamo.store.storage.index.KeyFolderScan;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -160,15 +159,16 @@ final class SimDashboard {
             run(BETWEEN_NODES_MILLIS);
             SimNode simulated = story.machine(SimClusterSpec.index(shown.view().id()));
             Node node = simulated.node();
-            KeyFolderScan scan =
-                    node.store()
-                            .queries()
-                            .folderScan(
-                                    node.ring(),
-                                    ALL_KEYS,
-                                    now(),
-                                    CountContext.sinceMillis(snapshot));
-            pages.put(shown.id(), ask(simulated, scan::run));
+            long since = CountContext.sinceMillis(snapshot);
+            KeyFolderPage page =
+                    ask(
+                            simulated,
+                            done ->
+                                    node.store()
+                                            .queries()
+                                            .countFolders(
+                                                    node.ring(), ALL_KEYS, now(), since, done));
+            pages.put(shown.id(), page);
             afterwards.put(shown.id(), SampleReports.of(node, SLOPPY));
         }
         return KeyListing.of(ALL_KEYS, pages, true, CountContext.of(snapshot, afterwards), "");

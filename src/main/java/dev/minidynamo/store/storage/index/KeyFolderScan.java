@@ -8,12 +8,14 @@ import dev.minidynamo.store.storage.index.IndexBucket.Slot;
 import dev.minidynamo.store.storage.index.KeyFolderPage.Row;
 import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  * loop. It keeps only the first rows that it has seen so far. A row that has lost its place never
  * gets one again, so the counts of the remaining rows are complete.
  */
-public final class KeyFolderScan {
+final class KeyFolderScan {
 
     /** About a millisecond of the event loop. */
     private static final int KEY_BYTES_PER_STEP = 128 << 10;
@@ -32,19 +34,24 @@ public final class KeyFolderScan {
     private final KeyIndex index;
     private final Ring ring;
     private final KeyFolderQuery query;
-    private final long nowMillis;
-    private final long sinceMillis;
+    private final Threshold alive;
+    private final Threshold recent;
 
     private final byte[] prefix;
     private final Predicate<String> matcher;
-    private final Map<List<NodeId>, String> ownerNames = new HashMap<>();
-    private final NavigableMap<String, Row> rows;
-    private final Map<String, Tally> total = new TreeMap<>();
+    private final Map<String, Row> rows = new HashMap<>();
 
-    /**
-     * @param sinceMillis the time from which a write counts as {@link Tally#recent}
-     */
-    public KeyFolderScan(
+    /** The names of the rows in their order, which is needed only for a new one. */
+    private final NavigableSet<String> names;
+
+    private final Map<String, Tally> total = new HashMap<>();
+
+    /** The owners of the current leaf, and their sorted names. The next leaf often has the same. */
+    private List<NodeId> owners = List.of();
+
+    private String ownerNames = "";
+
+    KeyFolderScan(
             Scheduler scheduler,
             KeyIndex index,
             Ring ring,
@@ -55,14 +62,23 @@ public final class KeyFolderScan {
         this.index = index;
         this.ring = new Ring(ring);
         this.query = query;
-        this.nowMillis = nowMillis;
-        this.sinceMillis = sinceMillis;
+        this.alive = new Threshold(nowMillis + 1);
+        this.recent = new Threshold(sinceMillis);
         this.prefix = query.prefix().getBytes(StandardCharsets.ISO_8859_1);
         this.matcher = query.matcher();
-        this.rows = new TreeMap<>(query::compare);
+        this.names = new TreeSet<>(query::compare);
     }
 
-    public void run(Consumer<KeyFolderPage> done) {
+    /** Whether this finished scan has the answer to a request, if the index has not changed. */
+    boolean alsoAnswers(
+            Ring otherRing, KeyFolderQuery otherQuery, long nowMillis, long sinceMillis) {
+        return otherRing.members().equals(ring.members())
+                && otherQuery.equals(query)
+                && alive.dividesLike(nowMillis + 1)
+                && recent.dividesLike(sinceMillis);
+    }
+
+    void run(Consumer<KeyFolderPage> done) {
         step(0, done);
     }
 
@@ -74,7 +90,7 @@ public final class KeyFolderScan {
         }
         int next = leaf;
         if (next == KeyIndex.LEAVES) {
-            done.accept(new KeyFolderPage(List.copyOf(rows.values()), total));
+            done.accept(new KeyFolderPage(names.stream().map(rows::get).toList(), total));
         } else {
             scheduler.execute(() -> step(next, done));
         }
@@ -83,15 +99,13 @@ public final class KeyFolderScan {
     /** Returns the work, as the bytes of the keys that were looked at. */
     private int scan(IndexBucket bucket) {
         int work = bucket.count * 4;
-        String owners = null;
         for (int i = 0; i < bucket.count; i++) {
             Slot slot = new Slot(bucket, i);
             if (slot.keyStartsWith(prefix) && hasValue(slot)) {
                 String key = slot.keyText();
                 work += key.length();
                 if (matcher.test(key)) {
-                    owners = owners == null ? ownersOf(slot) : owners; // a leaf has one partition
-                    count(key, slot, owners);
+                    count(slot, rowFor(key, slot));
                 }
             }
         }
@@ -99,16 +113,37 @@ public final class KeyFolderScan {
     }
 
     private boolean hasValue(Slot slot) {
-        return !slot.tombstone() && !slot.damaged() && slot.deadSinceMillis() > nowMillis;
+        return !slot.tombstone() && !slot.damaged() && alive.isReachedBy(slot.deadSinceMillis());
     }
 
-    private String ownersOf(Slot slot) {
-        return ownerNames.computeIfAbsent(
-                ring.owners(Ring.partitionOf(slot.token())),
-                ids -> ids.stream().map(NodeId::value).sorted().collect(Collectors.joining(" ")));
+    /** Returns the row of a key, which is added if it is new, or null if it is not on the page. */
+    private @Nullable Row rowFor(String key, Slot slot) {
+        String name = query.rowOf(key);
+        Row row = rows.get(name);
+        if (row == null && isOnPage(name)) {
+            long expiry = slot.expires() ? slot.deadSinceMillis() : Cell.NEVER;
+            row = new Row(name, key, expiry, new HashMap<>());
+            rows.put(name, row);
+            names.add(name);
+            if (names.size() > query.limit()) {
+                rows.remove(names.removeLast());
+            }
+        }
+        return row;
     }
 
-    private void count(String key, Slot slot, String owners) {
+    private boolean isOnPage(String name) {
+        return (names.size() < query.limit() || query.compare(name, names.last()) < 0)
+                && (query.after().isEmpty() || query.compare(name, query.after()) > 0);
+    }
+
+    private void count(Slot slot, @Nullable Row row) {
+        List<NodeId> ofKey = ring.owners(Ring.partitionOf(slot.token()));
+        if (!ofKey.equals(owners)) {
+            owners = ofKey;
+            ownerNames =
+                    ofKey.stream().map(NodeId::value).sorted().collect(Collectors.joining(" "));
+        }
         Tally one =
                 new Tally(
                         1,
@@ -116,26 +151,36 @@ public final class KeyFolderScan {
                         slot.token(),
                         slot.wallMillis(),
                         slot.hash(),
-                        slot.wallMillis() >= sinceMillis ? 1 : 0);
-        total.merge(owners, one, Tally::plus);
-        String name = query.rowOf(key);
-        if ((rows.size() == query.limit() && query.compare(name, rows.lastKey()) > 0)
-                || (!query.after().isEmpty() && query.compare(name, query.after()) <= 0)) {
-            return;
+                        recent.isReachedBy(slot.wallMillis()) ? 1 : 0);
+        total.merge(ownerNames, one, Tally::plus);
+        if (row != null) {
+            row.byOwners().merge(ownerNames, one, Tally::plus);
         }
-        Row row = rows.get(name);
-        if (row == null) {
-            row =
-                    new Row(
-                            name,
-                            key,
-                            slot.expires() ? slot.deadSinceMillis() : Cell.NEVER,
-                            new HashMap<>());
-            rows.put(name, row);
+    }
+
+    /** Divides times into earlier and later ones, and remembers the nearest on each side. */
+    private static final class Threshold {
+
+        private final long millis;
+        private long latestBefore = Long.MIN_VALUE;
+        private long earliestFrom = Long.MAX_VALUE;
+
+        Threshold(long millis) {
+            this.millis = millis;
         }
-        row.byOwners().merge(owners, one, Tally::plus);
-        if (rows.size() > query.limit()) {
-            rows.pollLastEntry();
+
+        boolean isReachedBy(long time) {
+            if (time < millis) {
+                latestBefore = Math.max(latestBefore, time);
+                return false;
+            }
+            earliestFrom = Math.min(earliestFrom, time);
+            return true;
+        }
+
+        /** Whether another threshold would have divided the times so far in the same way. */
+        boolean dividesLike(long otherMillis) {
+            return latestBefore < otherMillis && otherMillis <= earliestFrom;
         }
     }
 }

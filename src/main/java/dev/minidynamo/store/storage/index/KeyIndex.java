@@ -52,6 +52,8 @@ public final class KeyIndex {
     /** Null while the log is opened, because ordering all keys at once is faster. */
     private @Nullable KeyOrder order;
 
+    private long changes;
+
     private long entryBytes;
     private long entries;
     private EntryTotals tombstones = EntryTotals.NONE;
@@ -326,8 +328,14 @@ public final class KeyIndex {
         }
     }
 
+    /** Returns how often an entry has changed, as its listeners see it. */
+    long changes() {
+        return changes;
+    }
+
     private void notifyListeners(int leaf, long hashBefore, long hashAfter) {
         if (hashBefore != hashAfter) {
+            changes++;
             listeners.forEach(listener -> listener.changed(leaf, hashBefore, hashAfter));
         }
     }

@@ -9,6 +9,7 @@ import dev.minidynamo.server.TestNode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreFixture;
 
@@ -32,8 +33,12 @@ class KeyFolderScanTest {
     private final Ring ring = new Ring(TestNode.cluster(5));
 
     private KeyFolderPage scan(KeyFolderQuery query) {
+        return scan(ring, query, NOW, 0);
+    }
+
+    private KeyFolderPage scan(Ring ofNodes, KeyFolderQuery query, long now, long since) {
         List<KeyFolderPage> pages = new ArrayList<>();
-        fixture.store().queries().folderScan(ring, query, NOW, 0).run(pages::add);
+        fixture.store().queries().countFolders(ofNodes, query, now, since, pages::add);
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
@@ -93,6 +98,27 @@ class KeyFolderScanTest {
     }
 
     @Test
+    void theLastPageIsRepeatedOnlyWhileItIsTrue() {
+        KeyFolderQuery all = new KeyFolderQuery("", "", "", 10);
+        Version version = StoreFixture.version(1);
+        long written = version.wallMillis();
+        fixture.apply("f/brief", new Cell.Live(version, new byte[1], "a/b", NOW + 10));
+        KeyFolderPage first = scan(ring, all, NOW, written - 5);
+
+        assertThat(scan(ring, all, NOW + 9, written)).isSameAs(first);
+        assertThat(scan(ring, all, NOW + 10, written).total()).as("expired").isEmpty();
+        assertThat(scan(ring, all, NOW, written)).as("the clock went back").isEqualTo(first);
+        assertThat(scan(ring, all, NOW, written + 1).total().values())
+                .extracting(KeyFolderPage.Tally::recent)
+                .containsExactly(0L);
+        assertThat(scan(ring, all, NOW, written)).isEqualTo(first);
+        Ring alone = new Ring(TestNode.cluster(1));
+        assertThat(scan(alone, all, NOW, written).total()).containsOnlyKeys("n1");
+        fixture.apply("f/further", live(1, "x"));
+        assertThat(keys(scan(alone, all, NOW, written).total())).isEqualTo(2);
+    }
+
+    @Test
     void onlyLiveValuesAreCountedAndEachForItsOwners() {
         fixture.apply("f/deleted", StoreFixture.tombstone(1));
         fixture.apply("f/expired", new Cell.Live(StoreFixture.version(1), new byte[9], "a/b", NOW));
@@ -129,8 +155,7 @@ class KeyFolderScanTest {
 
         fixture.store()
                 .queries()
-                .folderScan(ring, new KeyFolderQuery("", "", "", 1), NOW, 0)
-                .run(pages::add);
+                .countFolders(ring, new KeyFolderQuery("", "", "", 1), NOW, 0, pages::add);
 
         assertThat(pages).isEmpty();
         fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
