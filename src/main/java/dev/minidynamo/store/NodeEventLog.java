@@ -58,7 +58,9 @@ public final class NodeEventLog {
     private final Map<String, Long> lastCounts = new HashMap<>();
 
     /** The number of hints lost since the last check, by their target and the reason. */
-    private final Map<String, Long> lostHints = new LinkedHashMap<>();
+    private final Map<LostHints, Long> lostHints = new LinkedHashMap<>();
+
+    private record LostHints(NodeId target, HintManager.Loss loss) {}
 
     private long sequence;
     private Scheduler.Timer timer = () -> {};
@@ -146,14 +148,18 @@ public final class NodeEventLog {
     }
 
     private void hintLost(NodeId target, @Nullable Key key, HintManager.Loss loss) {
+        lostHints.merge(new LostHints(target, loss), 1L, Long::sum);
+    }
+
+    private static String describe(LostHints lost, HintStatus hints) {
         String why =
-                switch (loss) {
-                    case OVERFLOWED -> "their space is full";
+                switch (lost.loss) {
+                    case OVERFLOWED -> hints.overflowReason();
                     case EXPIRED -> "they are too old";
                     case SET_ASIDE -> "the node cannot read them";
                     case DAMAGED -> "they failed their checksums";
                 };
-        lostHints.merge(target + " lost: " + why, 1L, Long::sum);
+        return lost.target + " lost: " + why;
     }
 
     private void poll() {
@@ -173,7 +179,7 @@ public final class NodeEventLog {
                         "hint_lost",
                         count(hints, "hint")
                                 + " for "
-                                + lost
+                                + describe(lost, hintStatus)
                                 + ". Anti-entropy brings what they held."));
         lostHints.clear();
         List<HintStatus.Target> hints = hintStatus.targets();

@@ -234,8 +234,9 @@ public final class NodeProblemMonitor {
                     0,
                     "The hints for "
                             + full
-                            + " are at their limit, so writes of some keys can fail; start these"
-                            + " nodes, or remove them from the ring.");
+                            + (hints.off() ? " are switched off" : " are at their limit")
+                            + ", so writes of some keys can fail; start these nodes, or remove them"
+                            + " from the ring.");
         }
     }
 

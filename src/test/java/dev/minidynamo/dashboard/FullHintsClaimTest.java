@@ -26,6 +26,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,12 +39,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The page and the health agree with what writes get while the hints are at their limit. */
+@Execution(ExecutionMode.CONCURRENT)
 class FullHintsClaimTest {
 
     @ParameterizedTest(name = "{1} of {0} nodes down, at most {2} hints and {3} bytes")
     @CsvSource({
         "5, 2, 3, 99999, true",
         "5, 2, 999, 300, true",
+        "5, 2, 999, 0, true",
         "5, 2, 999, 99999, false",
         "5, 1, 3, 99999, false",
         "3, 1, 3, 99999, false"
@@ -72,6 +76,12 @@ class FullHintsClaimTest {
                 .isEqualTo(writesFail);
         assertThat(snapshot.nodes().getFirst().report().hasProblem("hint limit"))
                 .isEqualTo(writesFail);
+        if (writesFail) {
+            String reason = maxBytes == 0 ? "switched off" : "at their limit";
+            assertThat(new ClusterHealthFacts(snapshot).sentence()).contains(reason);
+            assertThat(new ClusterHeadline(snapshot).brief()).contains(reason);
+            assertThat(snapshot.nodes().getFirst().report().problems().toString()).contains(reason);
+        }
     }
 
     private static ClusterSnapshot snapshotOf(Story story) {

@@ -102,6 +102,13 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
                         spareForWrites(node, writersOfNewKeys()) >= 0 && spareForNewKeys(node) < 0);
     }
 
+    /** Says why fallbacks refuse hints: they are "switched off", or "at their limit". */
+    public String stateOfRefusedHints() {
+        return snapshot.running().anyMatch(node -> node.report().hints().off())
+                ? "switched off"
+                : "at their limit";
+    }
+
     private int spareForNewKeys(NodeSnapshot node) {
         int spare = spareForWrites(node, writersOfNewKeys());
         if (snapshot.running()

@@ -175,7 +175,9 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         } else if (snapshot.availability().refusesNewKeys()) {
             failing.add("new keys are refused");
         } else if (snapshot.availability().lacksRoomForHints()) {
-            failing.add("writes of some keys fail, because the hints are at their limit");
+            failing.add(
+                    "writes of some keys fail, because the hints are "
+                            + snapshot.availability().stateOfRefusedHints());
         } else if (!snapshot.availability().refusingWrites().isEmpty()) {
             failing.add(
                     "writes with W="

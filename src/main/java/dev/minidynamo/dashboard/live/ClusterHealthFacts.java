@@ -119,7 +119,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
             return "new keys refused";
         }
         if (snapshot.availability().lacksRoomForHints()) {
-            return "some writes fail, hints at their limit";
+            return "some writes fail, hints " + snapshot.availability().stateOfRefusedHints();
         }
         return snapshot.availability().refusingWrites().isEmpty()
                 ? "writes OK"

@@ -39,7 +39,10 @@ record OutageSample(
         AntiEntropyStatus repair = status.antiEntropy();
         boolean catchingUp = !status.synchronised() || repair.partitionsToSynchronise() > 0;
         List<Counter> counters = new ArrayList<>(ofRequests(status.coordinator().modes()));
-        status.hints().targets().forEach(target -> counters.addAll(ofHints(target)));
+        status.hints()
+                .targets()
+                .forEach(target ->
+                        counters.addAll(ofHints(target, status.hints().overflowReason())));
         counters.add(
                 new Counter(
                         Level.INFO,
@@ -72,10 +75,10 @@ record OutageSample(
                                 .sum()));
     }
 
-    private static List<Counter> ofHints(HintStatus.Target hints) {
+    private static List<Counter> ofHints(HintStatus.Target hints, String overflowReason) {
         String dropped = "Hints for " + hints.target() + " dropped because ";
         return List.of(
-                Counter.ofFailures(dropped + "their space is full", hints.overflowed()),
+                Counter.ofFailures(dropped + overflowReason, hints.overflowed()),
                 Counter.ofFailures(dropped + "they are too old", hints.expired()),
                 Counter.ofFailures(dropped + "it cannot read them", hints.setAside()),
                 Counter.ofFailures(dropped + "they are damaged", hints.damaged()),

@@ -76,6 +76,7 @@ public final class HintManager {
 
     /** The reason why a hint will not be delivered. */
     public enum Loss {
+        /** The hints are at their limit, or switched off. */
         OVERFLOWED,
         /** The write is older than {@link HintOptions#maxAgeMillis}, or its key is dead. */
         EXPIRED,
@@ -386,7 +387,8 @@ public final class HintManager {
     /** Returns the durable hints for a key, in the order of their targets. */
     public List<Reply.HeldHint> heldFor(Key key) {
         List<Reply.HeldHint> held = new ArrayList<>();
-        for (TargetHintQueue hints : queues()) {
+        for (Target target : targets.values()) {
+            TargetHintQueue hints = target.queue;
             IndexEntry hint = hints.cells.entry(key);
             if (hint != null) {
                 long age = hints.ageOf(hint.version().wallMillis());
@@ -423,7 +425,8 @@ public final class HintManager {
                 list.stream().mapToLong(HintStatus.Target::logBytes).sum(),
                 paused,
                 list,
-                adopted);
+                adopted,
+                options.off());
     }
 
     /** Stops delivery and closes the logs. The hints stay on disk. */

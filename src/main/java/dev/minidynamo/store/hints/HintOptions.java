@@ -36,4 +36,9 @@ public record HintOptions(
         long maxBytes = enabled ? MAX_BYTES_PER_TARGET : 0;
         return new HintOptions(maxBytes, MAX_HINTS_PER_TARGET, MAX_AGE_MILLIS, sync, SEGMENT_BYTES);
     }
+
+    /** Whether hints are switched off. */
+    public boolean off() {
+        return maxBytesPerTarget == 0;
+    }
 }

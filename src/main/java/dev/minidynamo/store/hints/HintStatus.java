@@ -10,9 +10,21 @@ import java.util.List;
  * @param paused whether delivery is paused by {@link HintManager#setPaused}
  * @param adopted the number of hints that this node has moved to its own store, because their
  *     target left the ring
+ * @param off whether hints are switched off, so that each one is refused; false from older nodes
  */
 public record HintStatus(
-        long count, long bytes, long logBytes, boolean paused, List<Target> targets, long adopted) {
+        long count,
+        long bytes,
+        long logBytes,
+        boolean paused,
+        List<Target> targets,
+        long adopted,
+        boolean off) {
+
+    /** Says why the {@link Target#overflowed} hints were refused, as the end of a sentence. */
+    public String overflowReason() {
+        return off ? "hints are switched off" : "their space is full";
+    }
 
     /** Whether the hints for a node are at their limit. */
     public boolean isFullFor(NodeId node) {
