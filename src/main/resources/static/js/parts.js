@@ -6,6 +6,7 @@ const EVERY = 300;
 const REFRESH_EVERY = 2_000;
 const versions = new Map();
 let waiting;
+let latest;
 let refreshing = false;
 let refreshed = 0;
 let started = false;
@@ -29,7 +30,9 @@ const scenario = (name) => fetchPart(`parts/scenario/${name}`, "scenarios-part")
 
 // Scenarios tell each fact that they find; the page looks a few times a second.
 function changed(part, version, wait = EVERY) {
+  latest = { part, version };
   waiting ??= setTimeout(async () => {
+    const { part, version } = latest;
     waiting = undefined;
     try {
       await scenario(part.replace("scenario/", ""));
