@@ -61,7 +61,7 @@ class EnduranceIT {
                                 .jvmFlags("-XX:TieredStopAtLevel=4", "-XX:+UsePerfData")
                                 .flags("--heap=256m")
                                 .startWithDashboard();
-                Chromium chromium = new Chromium();
+                Chromium chromium = new Chromium().withMotion();
                 ScheduledExecutorService timer = Executors.newScheduledThreadPool(2)) {
             cluster = started;
             Page page = chromium.open(cluster.dashboardUrl());

@@ -44,7 +44,7 @@ class RecordingIT {
     @Test
     void aNodeDiesAndComesBack() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).asDelivered().startWithDashboard();
-                Chromium chromium = new Chromium()) {
+                Chromium chromium = new Chromium().withMotion()) {
             String url = cluster.dashboardUrl();
             cluster.put("n1", "lunch", "soup");
             Page page =

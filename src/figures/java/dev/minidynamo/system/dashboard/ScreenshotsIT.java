@@ -46,7 +46,7 @@ class ScreenshotsIT {
     @BeforeAll
     static void start() {
         cluster = RealCluster.of(3).asDelivered().startWithDashboard();
-        chromium = new Chromium();
+        chromium = new Chromium().withMotion();
         write("old", "first", "second", "third");
         for (String id : cluster.ids()) {
             cluster.send("POST", cluster.url(id) + "/admin/snapshot", "");

@@ -11,6 +11,7 @@ import dev.minidynamo.cli.servers.CommandLineFixture;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.ThreadOutput;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +42,8 @@ class ExportIT extends CommandLineFixture {
 
     @BeforeAll
     static void start() {
-        from = RealCluster.of(1).start();
-        to = RealCluster.of(1).start();
+        from = RealCluster.hosted(1).start();
+        to = RealCluster.hosted(1).start();
     }
 
     @AfterAll
@@ -53,15 +53,14 @@ class ExportIT extends CommandLineFixture {
     }
 
     private String exported(RealCluster cluster, String prefix) {
-        PrintStream before = System.out;
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(lines, false, StandardCharsets.UTF_8));
+        ThreadOutput.redirect(lines);
         try {
             assertThat(run("export", url(cluster), "--prefix=" + prefix))
                     .as(err.toString())
                     .isZero();
         } finally {
-            System.setOut(before);
+            ThreadOutput.redirect(null);
         }
         return lines.toString(StandardCharsets.UTF_8);
     }

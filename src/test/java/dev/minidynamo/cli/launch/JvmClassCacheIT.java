@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 class JvmClassCacheIT {
 
@@ -68,7 +70,8 @@ class JvmClassCacheIT {
             Path program = UnpackedProgramCache.open(folder).unpack(files);
             cache = new JvmClassCache(program.resolve(ProgramUnpacker.JAR));
         }
-        cache.create();
+        copyExistingCache(cache);
+        assertThat(cache.isAccepted(Map.of())).isTrue();
         try (FileChannel file = FileChannel.open(cache.file(), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.allocate(4 << 20), file.size() / 3);
         }
@@ -85,5 +88,18 @@ class JvmClassCacheIT {
 
         cache.create();
         assertThat(cache.isAccepted(Map.of())).isTrue();
+    }
+
+    /** Saves the creation of a cache. Java accepts the copy if the jars have the same times. */
+    private static void copyExistingCache(JvmClassCache to) throws IOException {
+        JvmClassCache from = new JvmClassCache(Path.of(CachedProgram.options().getLast()));
+        Files.copy(from.file(), to.file());
+        Path folder = to.jar().getParent();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                Path original = from.jar().resolveSibling(folder.relativize(jar));
+                Files.setLastModifiedTime(jar, Files.getLastModifiedTime(original));
+            }
+        }
     }
 }

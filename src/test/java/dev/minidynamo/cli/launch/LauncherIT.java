@@ -67,7 +67,7 @@ class LauncherIT {
     @Test
     void theFolderOfTheJarMayEndInAnExclamationMark() throws Exception {
         Path jar = Files.createDirectory(folder.resolve("wow!")).resolve("mini-dynamo.jar");
-        Files.copy(Path.of(System.getProperty("dynamo.jar")), jar);
+        Files.copy(Path.of(System.getProperty("program.jar")), jar);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         launcher =
                 new ProcessBuilder(
@@ -90,7 +90,7 @@ class LauncherIT {
     void withoutAFileThereIsAClusterOfThreeNodes() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         launcher =
-                new ProcessBuilder(java, "-jar", System.getProperty("dynamo.jar"), "--id=n9")
+                new ProcessBuilder(java, "-jar", System.getProperty("program.jar"), "--id=n9")
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .start();
@@ -105,7 +105,7 @@ class LauncherIT {
 
         assertThat(output())
                 .startsWith("<-Dgreeting=good day>")
-                .endsWith("<-jar><" + System.getProperty("dynamo.jar") + "><put><a key><>");
+                .endsWith("<-jar><" + System.getProperty("program.jar") + "><put><a key><>");
         assertThat(exitStatus()).isEqualTo(7);
     }
 
@@ -131,7 +131,7 @@ class LauncherIT {
                                 oldJava.toString(),
                                 "-Dgreeting=good day",
                                 "-jar",
-                                System.getProperty("dynamo.jar")));
+                                System.getProperty("program.jar")));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"));

@@ -27,7 +27,6 @@ public abstract class CommandLineFixture {
     @TempDir protected Path folder;
 
     private final InputStream input = System.in;
-    private String jar;
 
     /** The input of a test's process belongs to the build, which never ends it. */
     @BeforeEach
@@ -38,19 +37,6 @@ public abstract class CommandLineFixture {
     @AfterEach
     protected void giveTheInputBack() {
         System.setIn(input);
-    }
-
-    /** The integration tests are told of their jar by a property that would be no setting. */
-    @BeforeEach
-    protected void hideTheJar() {
-        jar = System.clearProperty("dynamo.jar");
-    }
-
-    @AfterEach
-    protected void showTheJar() {
-        if (jar != null) {
-            System.setProperty("dynamo.jar", jar);
-        }
     }
 
     protected int run(String... arguments) {

@@ -3,9 +3,9 @@ package dev.minidynamo.system.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +46,7 @@ class HttpRoutesFuzzIT {
 
     @TempDir static Path folder;
 
-    private static final List<RealProcess> processes = new ArrayList<>();
+    private static final List<RunningProgram> processes = new ArrayList<>();
     private static int nodePort;
     private static int agentPort;
     private static int dashboardPort;
@@ -80,12 +80,12 @@ class HttpRoutesFuzzIT {
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.add("--config=" + folder.resolve("nodes.json"));
         Path log = folder.resolve(command[0] + ".log");
-        processes.add(RealProcess.startFast(ClusterPlan.JVM_FLAGS, arguments, Map.of(), log));
+        processes.add(HostedProgram.start(arguments, log));
     }
 
     @AfterAll
     static void stop() {
-        processes.reversed().forEach(RealProcess::terminate);
+        processes.reversed().forEach(RunningProgram::terminate);
     }
 
     @Test
@@ -127,7 +127,7 @@ class HttpRoutesFuzzIT {
         assertThat(Files.readAllLines(folder.resolve(log)))
                 .filteredOn(line -> line.matches("(?s).*(\tat |Exception|FORGED|%zz|z{201}).*"))
                 .isEmpty();
-        assertThat(processes).allMatch(RealProcess::alive);
+        assertThat(processes).allMatch(RunningProgram::isAlive);
     }
 
     private List<String> fuzz(int port, List<Route> routes) throws IOException {

@@ -45,7 +45,7 @@ class AbandonedWritesIT {
 
     @Test
     void noAttemptOfImportDeleteOrPutWinsLater() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).start()) {
             // Each command has asked n1 for the time when n1 is paused, so its write waits there.
             try (HeldWrite link = new HeldWrite(cluster, "n1")) {
                 store(cluster, link.url(), "k/", "old", "new");

@@ -8,10 +8,8 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +23,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Three real processes that serve keys, while they are killed. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
 
     private static final int KEYS = Integer.getInteger("thorough.keys", 2_000);
@@ -37,6 +34,14 @@ class ClusterIT {
     @BeforeAll
     static void start() {
         cluster = RealCluster.of(3).start();
+    }
+
+    @BeforeEach
+    void restartStoppedNode() {
+        if (!cluster.alive("n1")) {
+            cluster.restart("n1");
+            cluster.awaitAcquainted("n1");
+        }
     }
 
     @AfterAll
@@ -99,7 +104,6 @@ class ClusterIT {
 
     /** P1 and P3: a node dies in the middle of writing, then all do. */
     @Test
-    @Order(Integer.MAX_VALUE - 1)
     void noAcknowledgedKeyIsLostWhenOneNodeAndThenAllAreKilled() throws Exception {
         KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
         Set<String> failedThroughSurvivors = new ConcurrentSkipListSet<>();
@@ -134,9 +138,8 @@ class ClusterIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
     void aNodeThatIsAskedToStopEndsWithTheStatusOfTheSignal() {
-        cluster.process("n1").handle().destroy();
+        cluster.processOf("n1").orElseThrow().destroy();
         assertThat(cluster.process("n1").exitStatus()).isEqualTo(143);
     }
 }

@@ -57,7 +57,7 @@ class ContractIT {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.of(3).start();
+        cluster = RealCluster.hosted(3).start();
         try (Reader text =
                 Files.newBufferedReader(Path.of("src/main/resources/api/openapi.yaml"))) {
             Map<String, Object> root =

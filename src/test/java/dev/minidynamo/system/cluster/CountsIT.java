@@ -57,7 +57,7 @@ class CountsIT {
 
     @Test
     void aWriteCostsFewSyncsRequestsAndBytes() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).flags("--ae=false").start()) {
             Counts before = counts(cluster);
             load(cluster, "PUT", "v".repeat(VALUE_BYTES));
             cluster.await(

@@ -23,7 +23,7 @@ class EarlyRemovalIT {
 
     @Test
     void aNodeRemovesItsTombstoneEarlyWhenAnotherOneHasManyExpiredValues() {
-        try (RealCluster cluster = RealCluster.of(2).quorum(1, 1, 1).start()) {
+        try (RealCluster cluster = RealCluster.hosted(2).quorum(1, 1, 1).start()) {
             long anHourAgo = Version.timestampOf(System.currentTimeMillis() - 3_600_000);
             String tombstone =
                     "{\"key\":\"%s\",\"tombstone\":true,\"ts\":%d}"

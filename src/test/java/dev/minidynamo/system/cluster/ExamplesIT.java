@@ -18,11 +18,9 @@ import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
@@ -42,7 +40,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs what the documentation shows against a real cluster. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExamplesIT {
 
     private static final Pattern EXPECTED = Pattern.compile("### .*: (\\d{3})");
@@ -106,7 +103,15 @@ class ExamplesIT {
                         Path.of("examples/shop").toAbsolutePath(),
                         SimpleFileServer.OutputLevel.NONE);
         shop.start();
-        cluster = RealCluster.of(3).flags("--origins=" + shopUrl()).start();
+        cluster = RealCluster.hosted(3).flags("--origins=" + shopUrl()).start();
+    }
+
+    @AfterEach
+    void restartKilledNode() {
+        if (!cluster.alive("n1")) {
+            cluster.restart("n1");
+            cluster.awaitAcquainted("n1");
+        }
     }
 
     @AfterAll
@@ -225,7 +230,6 @@ class ExamplesIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE) // leaves n1 dead
     void theShopLosesNothingInASplitOrWithAKilledNode() {
         String withoutSummary = "{\"added/Milk/Ann-x7\":3,\"removed/Milk/Ann-x7\":1}";
         assertThat(cluster.put("n1", "cart/shop?w=3", withoutSummary)).isEqualTo(204);

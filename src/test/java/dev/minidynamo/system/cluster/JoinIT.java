@@ -16,7 +16,8 @@ class JoinIT {
 
     @Test
     void aNodeJoinsByItselfOutlivesItsRestartAndLeaves() {
-        try (RealCluster cluster = RealCluster.of(3).environment("DYNAMO_SECRET", "hush").start()) {
+        try (RealCluster cluster =
+                RealCluster.hosted(3).environment("DYNAMO_SECRET", "hush").start()) {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(cluster.put("n1", "key-" + i, "value-" + i)).isEqualTo(204);
             }

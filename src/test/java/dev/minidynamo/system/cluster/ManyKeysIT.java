@@ -20,7 +20,7 @@ class ManyKeysIT {
     @Test
     void anImportOutlastsADeadNodeAndAnExportDuringAJoinEqualsItsFile() throws Exception {
         KeyFile file = KeyFile.write(folder, KEYS);
-        try (RealCluster cluster = RealCluster.of(3).start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).start()) {
             Process command = file.beginImport(cluster.url("n2") + "," + cluster.url("n1"));
             cluster.await("the import has begun", () -> cluster.get("n1", KeyFile.key(0)) != null);
             cluster.kill("n2");
@@ -45,7 +45,7 @@ class ManyKeysIT {
 
     @Test
     void aFormOfAnotherSiteCannotSendABatchThroughTheDashboard() {
-        try (RealCluster cluster = RealCluster.of(1).startWithDashboard()) {
+        try (RealCluster cluster = RealCluster.hosted(1).startWithDashboard()) {
             String url = cluster.dashboardUrl() + "/kv";
             String line = "{\"key\":\"a\",\"value\":\"1\"}";
             cluster.await(

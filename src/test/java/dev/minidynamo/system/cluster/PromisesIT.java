@@ -16,17 +16,27 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The promises under failure, shown on real processes. */
+/** The promises under failure, shown with real sockets and files. */
 class PromisesIT {
 
     /** P4: what neither hints nor anti-entropy bring, reads do. */
     @Test
     void readsBringWhatADeadReplicaMissed() {
-        try (RealCluster cluster = RealCluster.of(3).flags("--hints=false", "--ae=false").start()) {
+        try (RealCluster cluster =
+                RealCluster.hosted(3).flags("--hints=false", "--ae=false").start()) {
             assertThat(cluster.put("n2", "earlier", "so that n2 is not blank")).isEqualTo(204);
             cluster.kill("n2");
             cluster.awaitDown("n1", "n2");
             write(cluster, "n1", 20);
+            cluster.await(
+                    "n1 logs why it keeps no hints",
+                    () -> cluster.log("n1").contains("n2 dropped because hints are switched off"));
+            cluster.await(
+                    "n1 reports the same as an event",
+                    () ->
+                            cluster.json("n1", "/debug/status")
+                                    .toString()
+                                    .contains("n2 lost: hints are switched off"));
             cluster.restart("n2");
             cluster.awaitReady("n2");
             assertThat(keysHeld(cluster, "n2", 20)).isZero();
@@ -44,7 +54,8 @@ class PromisesIT {
     /** Replica writes run on after the answer at W, and are never cancelled. */
     @Test
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
-        try (RealCluster cluster = RealCluster.of(3).flags("--ae=false", "--hints=false").start()) {
+        try (RealCluster cluster =
+                RealCluster.hosted(3).flags("--ae=false", "--hints=false").start()) {
             write(cluster, "n1", 1_000);
             for (String node : cluster.ids()) {
                 cluster.await(
@@ -57,7 +68,7 @@ class PromisesIT {
     /** P3: fallbacks stand in for two dead primaries, for writes and for reads. */
     @Test
     void withTwoPrimariesDeadWritesAndReadsGoOnAndAgree() {
-        try (RealCluster cluster = RealCluster.of(5).quorum(3, 2, 2).start()) {
+        try (RealCluster cluster = RealCluster.hosted(5).quorum(3, 2, 2).start()) {
             JsonNode place = cluster.json("n1", "/debug/explain/cat");
             List<String> primaries = new ArrayList<>();
             place.get("primaries").forEach(node -> primaries.add(node.asString()));
@@ -80,7 +91,7 @@ class PromisesIT {
     @Test
     void writesOfANodeWhoseClockIsAnHourSlowWinOverWhatWasBefore() {
         try (RealCluster cluster =
-                RealCluster.of(3).flags("--mode=strict").clockOff("n2", -3600).start()) {
+                RealCluster.hosted(3).flags("--mode=strict").clockOff("n2", -3600).start()) {
             String date =
                     cluster.send("GET", cluster.url("n2") + "/health", null)
                             .headers()

@@ -25,7 +25,7 @@ class RefusedRequestsIT {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(3).start();
+        cluster = RealCluster.hosted(3).start();
         cluster.kill("n3");
         cluster.awaitDown("n1", "n3");
     }

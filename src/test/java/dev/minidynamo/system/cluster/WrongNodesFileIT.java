@@ -17,7 +17,7 @@ class WrongNodesFileIT {
 
     @Test
     void aPrefixThatIsAddedAfterAJoinIsNamedAndTheNodeStaysUp() throws IOException {
-        try (RealCluster cluster = RealCluster.of(1).start()) {
+        try (RealCluster cluster = RealCluster.hosted(1).start()) {
             cluster.join("n2");
             Path file = cluster.folder().resolve("nodes.json");
             Files.writeString(
@@ -38,7 +38,7 @@ class WrongNodesFileIT {
 
     @Test
     void theFileIsRefusedInTheLogAndInHealth() throws IOException {
-        ClusterPlan plan = RealCluster.of(3);
+        ClusterPlan plan = RealCluster.hosted(3);
         try (RealCluster cluster = plan.start()) {
             assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
             Path ring = cluster.folder().resolve("data/n1/ring");

@@ -10,17 +10,16 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.Map;
 
 /** A dashboard of its own over nodes that it does not own: read-only, and gone for a while. */
 class ConsoleIT {
@@ -33,7 +32,7 @@ class ConsoleIT {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(3).start();
+        cluster = RealCluster.hosted(3).start();
         chromium = new Chromium();
         url = "http://127.0.0.1:" + RealFolder.freePorts(1).getFirst();
     }
@@ -44,7 +43,7 @@ class ConsoleIT {
         cluster.close();
     }
 
-    private static RealProcess console(String... more) {
+    private static RunningProgram console(String... more) {
         List<String> arguments =
                 new java.util.ArrayList<>(
                         List.of(
@@ -52,18 +51,14 @@ class ConsoleIT {
                                 "--config=" + cluster.folder().resolve("nodes.json"),
                                 "--listen=" + url.substring("http://".length())));
         arguments.addAll(List.of(more));
-        RealProcess console =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
-                        arguments,
-                        Map.of(),
-                        cluster.folder().resolve("console.log"));
+        RunningProgram console =
+                HostedProgram.start(arguments, cluster.folder().resolve("console.log"));
         cluster.await("the console sees the nodes", () -> seesAll(console));
         return console;
     }
 
-    private static boolean seesAll(RealProcess console) {
-        assertThat(console.alive()).isTrue();
+    private static boolean seesAll(RunningProgram console) {
+        assertThat(console.isAlive()).isTrue();
         try {
             return cluster.send("GET", url + "/events/state", null)
                     .body()
@@ -76,7 +71,7 @@ class ConsoleIT {
     @Test
     void aReadOnlyDashboardShowsEverythingAndChangesNothing() {
         cluster.put("n1", "kept", "as it was");
-        RealProcess console = console("--read-only");
+        RunningProgram console = console("--read-only");
         try {
             Page page = chromium.open(url + "/");
             seen(page.locator("#stream")).hasAttribute("data-state", "live");
@@ -123,7 +118,7 @@ class ConsoleIT {
 
     @Test
     void aPageWhoseDashboardIsGoneSaysSoAndGoesOnWhenItIsBack() {
-        RealProcess console = console();
+        RunningProgram console = console();
         try {
             Page page =
                     chromium.open(

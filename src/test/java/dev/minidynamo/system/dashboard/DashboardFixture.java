@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 
 import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.SharedCluster;
 
@@ -14,22 +15,23 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.net.http.HttpResponse;
 
-/** Three real nodes with their dashboard and a browser, whole again before each test. */
+/** Three nodes with their dashboard and a browser, whole again before each test. */
 abstract class DashboardFixture {
 
-    @RegisterExtension
-    static final SharedCluster SHARED =
-            new SharedCluster(RealCluster.of(3).flags("--ae-interval=1s"));
+    @RegisterExtension static final SharedCluster SHARED = new SharedCluster();
 
     static RealCluster cluster;
     static Chromium chromium;
 
+    ClusterPlan plan() {
+        return RealCluster.hosted(3);
+    }
+
     @BeforeEach
     void theClusterIsWhole() {
         chromium = new Chromium();
-        cluster = SHARED.healed();
-        cluster.await(
-                "the page calls the cluster whole", () -> state().contains("3 of 3 nodes up"));
+        cluster = SHARED.healed(plan().flags("--ae-interval=1s"));
+        cluster.awaitAllShownUp();
     }
 
     @AfterEach

@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Page;
 
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,20 +30,18 @@ class DashboardGoneIT {
     private final List<Integer> ports = RealFolder.freePorts(6);
     private final Chromium chromium = new Chromium();
 
-    private RealProcess console(int nodes) {
+    private RunningProgram console(int nodes) {
         Map<String, Integer> members = new TreeMap<>();
         for (int i = 1; i <= nodes; i++) {
             members.put("n" + i, ports.get(i));
         }
         folder.write("nodes.json", RealCluster.of(nodes).nodesJson(members));
-        RealProcess console =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
+        RunningProgram console =
+                HostedProgram.start(
                         List.of(
                                 "console",
                                 "--config=" + folder.path().resolve("nodes.json"),
                                 "--listen=127.0.0.1:" + ports.getFirst()),
-                        Map.of(),
                         folder.path().resolve("console.log"));
         await().atMost(Duration.ofSeconds(60)).until(this::listens);
         return console;
@@ -65,7 +63,7 @@ class DashboardGoneIT {
 
     @Test
     void theHeadlineSaysAtOnceThatTheProgramIsGoneAndAnotherRingIsShownAtOnce() {
-        RealProcess console = console(3);
+        RunningProgram console = console(3);
         try {
             Page page = chromium.open("http://127.0.0.1:" + ports.getFirst() + "/");
             seen(page.locator("#stream")).hasAttribute("data-state", "live");

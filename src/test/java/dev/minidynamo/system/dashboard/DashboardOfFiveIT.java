@@ -33,7 +33,7 @@ class DashboardOfFiveIT {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(5).flags("--ae-interval=1s").startWithDashboard();
+        cluster = RealCluster.hosted(5).flags("--ae-interval=1s").startWithDashboard();
         chromium = new Chromium();
     }
 

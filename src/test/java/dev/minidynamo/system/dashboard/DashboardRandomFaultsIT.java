@@ -59,7 +59,7 @@ class DashboardRandomFaultsIT {
             """;
 
     private final Random random = new Random(SEED);
-    private final RealCluster cluster = RealCluster.of(4).startWithDashboard();
+    private final RealCluster cluster = RealCluster.hosted(4).startWithDashboard();
     private final Chromium chromium = new Chromium();
     private DashboardPage page;
     private final List<String> history = new ArrayList<>();

@@ -45,7 +45,7 @@ class DemoIT {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(4).startWithDashboard();
+        cluster = RealCluster.hosted(4).startWithDashboard();
         chromium = new Chromium();
     }
 

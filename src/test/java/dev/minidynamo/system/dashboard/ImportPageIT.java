@@ -35,7 +35,7 @@ class ImportPageIT {
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(1).startWithDashboard();
+        cluster = RealCluster.hosted(1).startWithDashboard();
         chromium = new Chromium();
     }
 

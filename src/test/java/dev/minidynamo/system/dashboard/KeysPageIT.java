@@ -19,17 +19,14 @@ import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -52,9 +49,8 @@ import java.util.stream.IntStream;
 
 /**
  * The page Keys in a browser, with 2,000 imported keys and n2 dead. Each test records what it means
- * to change, and one of the last compares every key in {@code /kv} with these records.
+ * to change, and at the end every key in {@code /kv} is compared with these records.
  */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KeysPageIT {
 
     /** A value, with one character for each byte; {@code expires} is null if it does not. */
@@ -83,7 +79,7 @@ class KeysPageIT {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = RealCluster.of(3).flags("--ae-interval=1h").startWithDashboard();
+        cluster = RealCluster.hosted(3).flags("--ae-interval=1h").startWithDashboard();
         chromium = new Chromium();
         Path file = Files.write(cluster.folder().resolve("keys.jsonl"), lines());
         command("import", "--url=" + cluster.url("n1"), file.toString());
@@ -140,8 +136,23 @@ class KeysPageIT {
 
     @AfterAll
     static void end() {
-        chromium.close();
-        cluster.close();
+        try {
+            assertTheClusterHasExactlyTheExpectedKeysBytesTypesAndExpiries();
+        } finally {
+            chromium.close();
+            cluster.close();
+        }
+    }
+
+    private static void assertTheClusterHasExactlyTheExpectedKeysBytesTypesAndExpiries() {
+        assertThat(read("?limit=10000").as(KeyPage.class).keys())
+                .filteredOn(key -> !key.key().startsWith("cart/"))
+                .hasSameSizeAs(expected.keySet());
+        expected.entrySet().parallelStream()
+                .forEach(key ->
+                        assertThat(stored(key.getKey()))
+                                .as(key.getKey())
+                                .isEqualTo(key.getValue()));
     }
 
     @AfterEach
@@ -523,20 +534,6 @@ class KeysPageIT {
     }
 
     @Test
-    @Order(Order.DEFAULT + 1)
-    void theClusterHasExactlyTheExpectedKeysBytesTypesAndExpiries() {
-        assertThat(read("?limit=10000").as(KeyPage.class).keys())
-                .filteredOn(key -> !key.key().startsWith("cart/"))
-                .hasSameSizeAs(expected.keySet());
-        expected.entrySet().parallelStream()
-                .forEach(key ->
-                        assertThat(stored(key.getKey()))
-                                .as(key.getKey())
-                                .isEqualTo(key.getValue()));
-    }
-
-    @Test
-    @Order(Order.DEFAULT + 2)
     void withOneNodeLeftExportsBreakOffVisiblyAndASaveKeepsItsText() throws IOException {
         String large = "x".repeat(100_000); // together more than the buffers of a connection hold
         IntStream.range(0, 120).parallel().forEach(i -> cluster.put("n1", "large/" + i, large));
@@ -560,6 +557,10 @@ class KeysPageIT {
         save("The cluster could not do this. n1 says:");
         seen(editor()).hasValue("my text");
         assertThat(cluster.log("agent")).doesNotContain("Exception");
+
+        cluster.restart("n3");
+        cluster.await("n3 serves again", () -> read("?key=twin").ok());
+        command("delete", "--url=" + cluster.url("n1"), "--prefix=large/", "--yes");
     }
 
     /** Begins an export, and stops reading it after its first bytes. */
@@ -654,9 +655,8 @@ class KeysPageIT {
     /** Runs a command of the program, and returns what it has printed. */
     private static String command(String... arguments) throws IOException {
         Path log = cluster.folder().resolve(arguments[0] + ".log");
-        RealProcess process =
-                RealProcess.startFast(ClusterPlan.JVM_FLAGS, List.of(arguments), Map.of(), log);
-        cluster.await("the command has ended", Duration.ofMinutes(3), () -> !process.alive());
+        RunningProgram process = HostedProgram.start(List.of(arguments), log);
+        cluster.await("the command has ended", Duration.ofMinutes(3), () -> !process.isAlive());
         assertThat(process.exitStatus()).as(Files.readString(log)).isZero();
         return Files.readString(log);
     }

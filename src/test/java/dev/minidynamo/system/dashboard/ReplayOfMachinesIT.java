@@ -2,12 +2,13 @@ package dev.minidynamo.system.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.ReplayReader;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -30,37 +30,37 @@ class ReplayOfMachinesIT {
     private static final long CLOCK_ERROR_MILLIS = 1_000;
 
     private static RealCluster cluster;
-    private static RealProcess dashboard;
+    private RunningProgram dashboard;
 
     /** The time at which the test began; its replay begins shortly before. */
     private long began;
 
     @BeforeAll
     static void start() {
-        cluster = RealCluster.of(5).clockOff("n2", -3).clockOff("n3", -60).start();
+        cluster = RealCluster.hosted(5).clockOff("n2", -3).clockOff("n3", -60).start();
+    }
+
+    /** A dashboard that has seen a sixth node would take it into the replays of later tests. */
+    @BeforeEach
+    void begin() {
         List<String> arguments =
                 List.of(
                         "console",
                         "--config=" + cluster.folder().resolve("nodes.json"),
                         "--listen=" + URI.create(cluster.dashboardUrl()).getAuthority());
-        dashboard =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
-                        arguments,
-                        Map.of(),
-                        cluster.folder().resolve("console.log"));
+        dashboard = HostedProgram.start(arguments, cluster.folder().resolve("console.log"));
+        awaitShown("5 of 5 nodes up");
+        began = System.currentTimeMillis();
+    }
+
+    @AfterEach
+    void endDashboard() {
+        dashboard.terminate();
     }
 
     @AfterAll
     static void end() {
-        dashboard.terminate();
         cluster.close();
-    }
-
-    @BeforeEach
-    void begin() {
-        awaitShown("5 of 5 nodes up");
-        began = System.currentTimeMillis();
     }
 
     private static void awaitShown(String text) {

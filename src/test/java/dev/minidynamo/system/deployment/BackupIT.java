@@ -47,7 +47,7 @@ class BackupIT {
 
     @Test
     void aClusterIsSetBackToItsCopiesAndAForgottenFolderBringsNothingBack() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).start()) {
             KeysWrittenOnce before = new KeysWrittenOnce(cluster);
             write(before, () -> before.acknowledged() >= ENOUGH);
             KeysWrittenOnce meanwhile = new KeysWrittenOnce(cluster);
@@ -73,7 +73,7 @@ class BackupIT {
 
     @Test
     void theThreeRecipesReplaceANodesDataAndGetKeysBack() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).start()) {
             cluster.put("n1", "user/ann?w=3", "saved");
             cluster.put("n1", "other?w=3", "saved");
             FolderCommands.typeBlock(cluster, "save");
@@ -109,7 +109,7 @@ class BackupIT {
 
     @Test
     void someKeysAreRestoredWithoutASecondCluster() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
+        try (RealCluster cluster = RealCluster.hosted(3).start()) {
             List.of("user/1", "other").forEach(key -> cluster.put("n1", key + "?w=3", "good"));
             FolderCommands.backUp(cluster);
             List.of("user/1", "other").forEach(key -> cluster.put("n1", key + "?w=3", "later"));
@@ -124,7 +124,7 @@ class BackupIT {
     /** The backup runs as a cluster of its own for weeks, and two of its folders come back. */
     @Test
     void afterAWrongGuessTheManualBringsEveryKeyBack() throws Exception {
-        ClusterPlan plan = RealCluster.of(3);
+        ClusterPlan plan = RealCluster.hosted(3);
         setClocks(plan, -30);
         try (RealCluster cluster = plan.start()) {
             cluster.put("n1", "changed?w=3", "old");

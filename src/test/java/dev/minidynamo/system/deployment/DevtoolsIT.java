@@ -46,7 +46,8 @@ class DevtoolsIT {
         try {
             await().atMost(Duration.ofMinutes(3))
                     .until(() ->
-                            !program.alive() || folder.read("program.log").contains("Dashboard: "));
+                            !program.isAlive()
+                                    || folder.read("program.log").contains("Dashboard: "));
 
             assertThat(folder.read("program.log"))
                     .contains("Dashboard: ")

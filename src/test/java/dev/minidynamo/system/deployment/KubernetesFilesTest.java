@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Kubernetes knows every field of the files in {@code deploy/kubernetes}. */
+@Execution(ExecutionMode.CONCURRENT)
 class KubernetesFilesTest {
 
     /** Where the classes of an API lie, each of which has the name of its kind. */

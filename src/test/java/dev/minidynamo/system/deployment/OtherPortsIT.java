@@ -13,9 +13,9 @@ class OtherPortsIT {
 
     @Test
     void allNodesFindEachOtherAtTheirNewPorts() {
-        try (RealCluster cluster = RealCluster.of(3).startWithDashboard()) {
+        try (RealCluster cluster = RealCluster.hosted(3).startWithDashboard()) {
             assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
-            addANode(cluster);
+            cluster.await("the new cluster takes a further node", () -> addsANode(cluster));
             awaitUp(cluster);
 
             cluster.restartAtOtherPorts();
@@ -25,12 +25,15 @@ class OtherPortsIT {
         }
     }
 
-    private static void addANode(RealCluster cluster) {
+    private static boolean addsANode(RealCluster cluster) {
         String dashboard = cluster.dashboardUrl();
         try {
-            cluster.send("POST", dashboard + "/control/nodes", "", "Origin", dashboard);
+            return cluster.send("POST", dashboard + "/control/nodes", "", "Origin", dashboard)
+                            .statusCode()
+                    < 400;
         } catch (UncheckedIOException timeout) {
             // The answer comes when the node has joined, which a busy machine delays.
+            return true;
         }
     }
 

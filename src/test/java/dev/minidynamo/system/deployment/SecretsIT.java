@@ -33,7 +33,7 @@ class SecretsIT {
     @Test
     void noSecretIsInThePageNorInTheLogOfTheAgent() {
         try (RealCluster cluster =
-                RealCluster.of(1)
+                RealCluster.hosted(1)
                         .quorum(1, 1, 1)
                         .environment("DYNAMO_SECRET", SECRET)
                         .environment("DYNAMO_API_TOKEN", TOKEN)

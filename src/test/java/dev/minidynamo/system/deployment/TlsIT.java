@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -43,7 +44,7 @@ class TlsIT {
 
     private static RealFolder folder;
     private static List<Integer> ports;
-    private static RealProcess cluster;
+    private static RunningProgram cluster;
     private static HttpClient member;
     private static HttpClient stranger;
 
@@ -71,8 +72,7 @@ class TlsIT {
         member = client(tls.resolve("client.p12"));
         stranger = client(null);
         cluster =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
+                HostedProgram.start(
                         List.of(
                                 "--config=" + folder.path().resolve("nodes.json"),
                                 "--data-dir=" + folder.path().resolve("data"),

@@ -338,8 +338,8 @@ class UpgradeIT {
 
     private static ClusterPlan planFor(ReleasedJar release) {
         return release == ReleasedJar.FIRST
-                ? RealCluster.of(3).withoutSiblings()
-                : RealCluster.of(3);
+                ? RealCluster.hosted(3).withoutSiblings()
+                : RealCluster.hosted(3);
     }
 
     /**

@@ -48,7 +48,7 @@ class VariablesIT {
     @Test
     void aHealthGroupMayNameComponentsOfTheDashboardAndOfNodes() {
         try (RealCluster cluster =
-                RealCluster.of(1)
+                RealCluster.hosted(1)
                         .flags(
                                 "--management.endpoint.health.group.own.include=cluster,quorum",
                                 "--management.endpoint.health.group.own.show-components=always")

@@ -10,8 +10,10 @@ import com.microsoft.playwright.Page;
 
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,12 +146,10 @@ class CourseIT {
         String lessons = "http://localhost:" + port + "/simulate";
         String link = lessons + "?replay=course";
         String mistake = "System.out.println(\"my own line\"); if (++stored == 1)";
-        try (Chromium chromium = new Chromium()) {
-            RealProcess program =
-                    RealProcess.startFast(
-                            ClusterPlan.JVM_FLAGS,
+        try (Chromium chromium = new Chromium().withMotion()) {
+            RunningProgram program =
+                    HostedProgram.start(
                             List.of("simulate", "--listen=127.0.0.1:" + port),
-                            Map.of(),
                             folder.resolve("simulate.log"));
             try {
                 Result result =
@@ -217,7 +217,7 @@ class CourseIT {
         RealProcess process =
                 RealProcess.start(
                         ClusterPlan.QUICK_START, program, List.of(arguments), Map.of(), log);
-        await().atMost(Duration.ofMinutes(2)).until(() -> !process.alive());
+        await().atMost(Duration.ofMinutes(2)).until(() -> !process.isAlive());
         return new Result(process.exitStatus(), Files.readString(log));
     }
 }

@@ -200,7 +200,7 @@ class LessonsFolderIT {
 
     @Test
     void thePageWorksWithoutAServerAndAsksNobodyElse() {
-        try (Chromium chromium = new Chromium()) {
+        try (Chromium chromium = new Chromium().withMotion()) {
             Page page = chromium.open(url);
             seen(page.locator(".lessons li")).hasCount(LessonCatalog.ALL.size());
             page.getByText("N, R and W").click();
@@ -219,7 +219,7 @@ class LessonsFolderIT {
 
     @Test
     void aRuleIsCorrectedByKeyboardAndARuleInALinkWaitsForRun() {
-        try (Chromium chromium = new Chromium()) {
+        try (Chromium chromium = new Chromium().withMotion()) {
             Page page = chromium.open(url + "?rule=forget");
             page.locator("#code").fill("(nodes) => true");
             page.keyboard().press("Tab");
@@ -247,7 +247,7 @@ class LessonsFolderIT {
     /** The function loses values that both carts hold, so two versions have the same history. */
     @Test
     void theMomentOfAWrongMergeShowsWhatClientsSaw() {
-        try (Chromium chromium = new Chromium()) {
+        try (Chromium chromium = new Chromium().withMotion()) {
             Page page = chromium.open(url + "?rule=merge");
             page.locator("#code")
                     .fill(

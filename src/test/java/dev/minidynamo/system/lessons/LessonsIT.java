@@ -15,9 +15,9 @@ import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
 
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.lessons.ClientObservationsTest;
 import dev.minidynamo.teaching.lessons.Lesson;
@@ -70,18 +70,16 @@ class LessonsIT {
             }\
             """;
 
-    private static RealProcess program;
+    private static RunningProgram program;
     private static Chromium chromium;
 
     @BeforeAll
     static void start() {
         program =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
+                HostedProgram.start(
                         List.of("simulate", "--listen=127.0.0.1:" + PORT),
-                        Map.of(),
                         FOLDER.path().resolve("simulate.log"));
-        chromium = new Chromium();
+        chromium = new Chromium().withMotion();
         await().atMost(Duration.ofMinutes(1)).until(() -> !RealFolder.isFree(PORT));
     }
 

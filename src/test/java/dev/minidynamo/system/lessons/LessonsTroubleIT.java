@@ -55,7 +55,7 @@ class LessonsTroubleIT {
                         SimpleFileServer.OutputLevel.NONE);
         server.start();
         url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
-        chromium = new Chromium();
+        chromium = new Chromium().withMotion();
     }
 
     @AfterAll

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Request;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
 
 import dev.minidynamo.ExternalProgram;
 
@@ -70,6 +71,9 @@ public final class Chromium implements AutoCloseable {
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
     private final List<String> brokenStreams = new CopyOnWriteArrayList<>();
 
+    /** Without a graphics card, one moving dot costs much processor time. */
+    private ReducedMotion motion = ReducedMotion.REDUCE;
+
     public Chromium() {
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     }
@@ -90,6 +94,12 @@ public final class Chromium implements AutoCloseable {
         return browser;
     }
 
+    /** Lets the pages that are opened from now on show their animations. */
+    public Chromium withMotion() {
+        motion = ReducedMotion.NO_PREFERENCE;
+        return this;
+    }
+
     /** A page of its own, with nothing kept from any other. */
     public Page open(String url, Browser.NewContextOptions options) {
         return open(url, options, page -> {});
@@ -101,6 +111,9 @@ public final class Chromium implements AutoCloseable {
      * @param prepare gets the page while it is still empty
      */
     public Page open(String url, Browser.NewContextOptions options, Consumer<Page> prepare) {
+        if (options.reducedMotion == null) {
+            options.setReducedMotion(motion);
+        }
         BrowserContext context = browser().newContext(options);
         contexts.add(context);
         context.setDefaultTimeout(TIMEOUT_MILLIS);

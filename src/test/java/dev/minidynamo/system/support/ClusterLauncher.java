@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Starts the processes of a {@link RealCluster}; each has its log in the cluster's folder. */
+/** Starts the servers of a {@link RealCluster}; each has its log in the cluster's folder. */
 final class ClusterLauncher {
 
     /** The Java option that starts JaCoCo, in the profile {@code coverage}. */
@@ -42,7 +42,7 @@ final class ClusterLauncher {
     }
 
     /** Starts a node. */
-    RealProcess startNode(String id, int port) {
+    RunningProgram startNode(String id, int port) {
         List<String> arguments = new ArrayList<>();
         arguments.add("--id=" + id);
         arguments.add(joined.getOrDefault(id, "--config=" + folder.resolve("nodes.json")));
@@ -50,23 +50,34 @@ final class ClusterLauncher {
         arguments.add("--data-dir=" + data(id));
         arguments.add("--fault-injection=true");
         arguments.addAll(plan.flags);
-        List<String> program = program(upgraded.contains(id) ? null : plan.jar);
-        return RealProcess.start(plan.jvmFlags, program, arguments, environment(id), log(id));
+        return start(id, upgraded.contains(id) ? null : plan.jar, arguments);
     }
 
     /** Starts an agent, which starts all nodes and serves the dashboard at this port. */
-    RealProcess startAgent(int port) {
+    RunningProgram startAgent(int port) {
         List<String> arguments = new ArrayList<>();
         arguments.add("--config=" + folder.resolve("nodes.json"));
         arguments.add("--data-dir=" + folder.resolve("data"));
         arguments.add("--listen=127.0.0.1:" + port);
         arguments.addAll(plan.flags);
+        return start("agent", plan.jar, arguments);
+    }
+
+    /** Hosts a server if the plan says so, unless it needs its own jar, Java options or clock. */
+    private RunningProgram start(String name, @Nullable Path jar, List<String> arguments) {
+        boolean needsProcess =
+                jar != null
+                        || !plan.jvmFlags.equals(ClusterPlan.JVM_FLAGS)
+                        || plan.ownEnvironment.containsKey(name);
+        if (plan.hosted && HostedProgram.ENABLED && !needsProcess) {
+            return HostedProgram.start(arguments, plan.environment, log(name));
+        }
         return RealProcess.start(
-                plan.jvmFlags, program(plan.jar), arguments, environment("agent"), log("agent"));
+                plan.jvmFlags, program(jar), arguments, environment(name), log(name));
     }
 
     /** Ends a node at the end of a test. JaCoCo saves its data only in an orderly shutdown. */
-    static void end(RealProcess node) {
+    static void end(RunningProgram node) {
         if (COVERAGE_AGENT.isEmpty()) {
             node.kill();
         } else {

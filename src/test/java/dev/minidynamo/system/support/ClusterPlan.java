@@ -38,6 +38,7 @@ public final class ClusterPlan {
                     .toList();
 
     final int nodes;
+    boolean hosted;
     final List<String> jvmFlags = new ArrayList<>(JVM_FLAGS);
     final List<String> flags = new ArrayList<>();
     final Map<String, String> environment = new TreeMap<>();
@@ -110,15 +111,17 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Sets the clock of one node of {@link #start} off by some seconds. */
+    /** Sets the clock of one node of {@link #start} off by some seconds, or right again by 0. */
     public ClusterPlan clockOff(String id, int seconds) {
-        ownEnvironment.put(id, WrongClock.environment(seconds));
+        if (seconds == 0) {
+            ownEnvironment.remove(id);
+        } else {
+            ownEnvironment.put(id, WrongClock.environment(seconds));
+        }
         return this;
     }
 
-    /**
-     * Starts each node as a process of this test, and waits until all answer and see each other.
-     */
+    /** Starts each node by itself, and waits until all answer and see each other. */
     public RealCluster start() {
         return RealCluster.started(this);
     }

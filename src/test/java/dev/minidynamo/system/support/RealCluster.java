@@ -23,15 +23,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A cluster of real processes, started from the program under test on free ports and in a folder of
- * its own, both gone after {@link #close}.
+ * A cluster of the program under test, on free ports and in a folder of its own, both gone after
+ * {@link #close}. Its servers run in the JVM of the test ({@link #hosted}), or as processes ({@link
+ * #of}).
  *
- * <p>The nodes are either processes of this test ({@link ClusterPlan#start}), or an agent's with
- * its dashboard ({@link ClusterPlan#startWithDashboard}), where they are steered by HTTP as a user
- * does it.
+ * <p>The nodes are started either by the test ({@link ClusterPlan#start}), or by a dashboard
+ * ({@link ClusterPlan#startWithDashboard}), where they are steered by HTTP as a user does it.
  *
  * <pre>{@code
- * try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
+ * try (RealCluster cluster = RealCluster.hosted(3).flags("--ae=false").start()) {
  *     cluster.put("n1", "cat", "miaow");
  *     cluster.kill("n2");
  *     assertThat(cluster.get("n3", "cat")).isEqualTo("miaow");
@@ -49,12 +49,12 @@ public final class RealCluster implements AutoCloseable {
     private final ClusterPlan plan;
     private final RealFolder folder;
     private final Map<String, Integer> ports = new ConcurrentSkipListMap<>();
-    private final Map<String, RealProcess> processes = new ConcurrentSkipListMap<>();
+    private final Map<String, RunningProgram> processes = new ConcurrentSkipListMap<>();
     private final ClusterLauncher launcher;
     private final TestRequests requests;
     private final ClusterHttp http;
     private final int dashboardPort;
-    private @Nullable RealProcess agent;
+    private @Nullable RunningProgram agent;
 
     private RealCluster(ClusterPlan plan) {
         this.plan = plan;
@@ -70,14 +70,22 @@ public final class RealCluster implements AutoCloseable {
         folder.write("nodes.json", plan.nodesJson(ports));
     }
 
-    /** A cluster of this many nodes, n1, n2 and so on. */
+    /**
+     * A cluster of this many processes, n1, n2 and so on. It is for tests of durability, signals,
+     * heaps, clocks, the launcher and upgrades.
+     */
     public static ClusterPlan of(int nodes) {
         return new ClusterPlan(nodes);
     }
 
-    /**
-     * Starts each node as a process of this test, and waits until all answer and see each other.
-     */
+    /** A cluster whose servers are {@link HostedProgram}s, for all other tests. */
+    public static ClusterPlan hosted(int nodes) {
+        ClusterPlan plan = new ClusterPlan(nodes);
+        plan.hosted = true;
+        return plan;
+    }
+
+    /** Starts each node by itself, and waits until all answer and see each other. */
     static RealCluster started(ClusterPlan plan) {
         RealCluster cluster = new RealCluster(plan);
         cluster.closeIfFailing(() -> {
@@ -93,6 +101,7 @@ public final class RealCluster implements AutoCloseable {
         cluster.closeIfFailing(() -> {
             cluster.launchAgent();
             cluster.ports.keySet().forEach(cluster::awaitAcquainted);
+            cluster.awaitAllShownUp();
         });
         return cluster;
     }
@@ -141,7 +150,7 @@ public final class RealCluster implements AutoCloseable {
     /** Stops a node by SIGSTOP. */
     public void pause(String id) {
         if (agent == null) {
-            process(id).signal("STOP");
+            setPaused(id, true);
         } else {
             http.steer(dashboardUrl(), id, "pause");
         }
@@ -150,9 +159,17 @@ public final class RealCluster implements AutoCloseable {
     /** Lets a paused node run on. */
     public void resume(String id) {
         if (agent == null) {
-            process(id).signal("CONT");
+            setPaused(id, false);
         } else {
             http.steer(dashboardUrl(), id, "resume");
+        }
+    }
+
+    private void setPaused(String id, boolean paused) {
+        try {
+            process(id).setPaused(paused);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -198,22 +215,28 @@ public final class RealCluster implements AutoCloseable {
         awaitAcquainted(id);
     }
 
-    /** Whether the process of a node exists (paused or not), as the operating system says. */
+    /** Whether a node exists, paused or not. The dashboard's opinion does not count. */
     public boolean alive(String id) {
-        return processOf(id).isPresent();
+        return agent == null
+                ? processes.containsKey(id) && process(id).isAlive()
+                : agent.hasNode(id);
     }
 
-    /** The process of a node, if there is one, as the operating system says. */
+    /** The process of a node that is not hosted, if there is one, as the operating system says. */
     public Optional<ProcessHandle> processOf(String id) {
         if (agent == null) {
             return Optional.ofNullable(processes.get(id))
-                    .map(RealProcess::handle)
+                    .map(node -> asProcess(node).handle())
                     .filter(ProcessHandle::isAlive);
         }
-        return agent.handle()
-                .children()
-                .filter(child -> RealProcess.isOfNode(child, id))
-                .findFirst();
+        return asProcess(agent).node(id);
+    }
+
+    private static RealProcess asProcess(RunningProgram program) {
+        if (program instanceof RealProcess process) {
+            return process;
+        }
+        throw new IllegalStateException("This test needs processes; use RealCluster.of.");
     }
 
     /** Waits until a node answers readiness. */
@@ -237,6 +260,14 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
+    /** Waits until the dashboard has seen that all nodes are up. */
+    public void awaitAllShownUp() {
+        String all = "%1$d of %1$d nodes up".formatted(ports.size());
+        await(
+                "the dashboard says: " + all,
+                () -> send("GET", dashboardUrl() + "/events/state", null).body().contains(all));
+    }
+
     /** Waits until one node knows that another is down. */
     public void awaitDown(String observer, String dead) {
         await(
@@ -245,8 +276,8 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private boolean ready(String id) {
-        RealProcess own = agent == null ? processes.get(id) : agent;
-        if (own != null && !own.alive()) {
+        RunningProgram own = agent == null ? processes.get(id) : agent;
+        if (own != null && !own.isAlive()) {
             throw new IllegalStateException(
                     "The process of " + id + " ended. It printed:\n" + log(id));
         }
@@ -317,9 +348,9 @@ public final class RealCluster implements AutoCloseable {
         return http.metric(name, nodes.stream().map(this::url).toList());
     }
 
-    /** The process of a node that this test started. */
-    public RealProcess process(String id) {
-        RealProcess process = processes.get(id);
+    /** A node that this test started. */
+    public RunningProgram process(String id) {
+        RunningProgram process = processes.get(id);
         if (process == null) {
             throw new IllegalArgumentException(id + " is no process of this test");
         }
@@ -381,12 +412,13 @@ public final class RealCluster implements AutoCloseable {
         requests.close();
         if (agent != null) {
             // On Windows the agent ends before its nodes, whose open files cannot be deleted.
-            List<ProcessHandle> nodes = agent.handle().children().toList();
+            List<ProcessHandle> nodes =
+                    OS.WINDOWS.isCurrentOs()
+                            ? asProcess(agent).handle().children().toList()
+                            : List.of();
             agent.terminate();
-            if (OS.WINDOWS.isCurrentOs()) {
-                nodes.forEach(ProcessHandle::destroyForcibly);
-                nodes.forEach(node -> node.onExit().join());
-            }
+            nodes.forEach(ProcessHandle::destroyForcibly);
+            nodes.forEach(node -> node.onExit().join());
         }
         processes.values().forEach(ClusterLauncher::end);
         try {

@@ -25,8 +25,8 @@ public final class RealFolder {
     private static final int PORTS_PER_FORK = 6_000;
 
     /**
-     * Two JVMs run the tests side by side. Each has its own ports, so that neither takes the port
-     * of a node that the other one has killed.
+     * Two JVMs run the tests of the jar side by side. Each has its own ports, so that neither takes
+     * the port of a node that the other one has killed.
      */
     private static final int FIRST_PORT =
             20_000 + Integer.parseInt(System.getProperty("fork", "0")) % 2 * PORTS_PER_FORK;

@@ -1,30 +1,26 @@
 package dev.minidynamo.system.support;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Lends one cluster with its dashboard to all tests of a class and of its nested classes. Register
- * it in a static field with {@code @RegisterExtension}.
+ * Lends one cluster with its dashboard to the tests of a class. Register it in a static field with
+ * {@code @RegisterExtension}.
  *
- * <p>Each test uses keys of its own, and a test that leaves another ring runs last. After a
- * failure, the next test gets a new cluster, so that it does not fail for the same reason.
+ * <p>Each test uses keys of its own, or has an {@link OwnCluster}. After a failure, the next test
+ * gets a new cluster, so that it does not fail for the same reason.
  *
  * <p>The cluster ends with its class. Surefire gives each class to the JVM that is free, so with a
  * longer life, the tests before a test would differ from run to run.
  */
-public final class SharedCluster implements TestWatcher, AfterAllCallback {
+public final class SharedCluster implements BeforeEachCallback, TestWatcher, AfterAllCallback {
 
-    private final ClusterPlan plan;
     private RealCluster cluster;
 
-    public SharedCluster(ClusterPlan plan) {
-        this.plan = plan;
-    }
-
-    /** Ends all faults and returns the cluster. The first call starts it. */
-    public RealCluster healed() {
+    /** Ends all faults and returns the cluster. Starts it by this plan if there is none. */
+    public RealCluster healed(ClusterPlan plan) {
         if (cluster == null) {
             cluster = plan.startWithDashboard();
         }
@@ -36,15 +32,29 @@ public final class SharedCluster implements TestWatcher, AfterAllCallback {
     }
 
     @Override
+    public void beforeEach(ExtensionContext test) {
+        endIfOwn(test);
+    }
+
+    @Override
+    public void testSuccessful(ExtensionContext test) {
+        endIfOwn(test);
+    }
+
+    private void endIfOwn(ExtensionContext test) {
+        if (test.getRequiredTestMethod().isAnnotationPresent(OwnCluster.class)) {
+            end();
+        }
+    }
+
+    @Override
     public void testFailed(ExtensionContext test, Throwable cause) {
         end();
     }
 
     @Override
     public void afterAll(ExtensionContext testClass) {
-        if (testClass.getEnclosingTestClasses().isEmpty()) {
-            end();
-        }
+        end();
     }
 
     private void end() {

@@ -1,7 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** The dashboard as somebody finds it who has never seen it, and in unusual surroundings. */
-abstract class DashboardFirstSteps {
+class DashboardFirstStepsIT extends DashboardFixture {
 
     private static final int MAX_CONTROLS = 20;
 

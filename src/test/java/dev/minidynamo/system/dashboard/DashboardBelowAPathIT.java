@@ -1,8 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 
 import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.PathProxy;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The dashboard below a path: that of a proxy, or one of its own. */
-abstract class DashboardBelowAPath {
+class DashboardBelowAPathIT extends DashboardFixture {
 
     private PathProxy proxy;
 
@@ -100,9 +98,8 @@ abstract class DashboardBelowAPath {
         RealFolder folder = RealFolder.create();
         List<Integer> ports = RealFolder.freePorts(2);
         folder.write("nodes.json", new ClusterPlan(1).nodesJson(Map.of("n1", ports.getLast())));
-        RealProcess program =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
+        RunningProgram program =
+                HostedProgram.start(
                         List.of(
                                 "--listen=127.0.0.1:" + ports.getFirst(),
                                 "--config=" + folder.path().resolve("nodes.json"),

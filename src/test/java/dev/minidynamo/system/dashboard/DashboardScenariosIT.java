@@ -1,7 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -12,9 +10,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.HostedProgram;
+import dev.minidynamo.system.support.OwnCluster;
 import dev.minidynamo.system.support.ReplayReader;
+import dev.minidynamo.system.support.RunningProgram;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,31 +30,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The scenarios on three real nodes, each of which must pass and leave the cluster whole. */
-abstract class DashboardScenarios {
+class DashboardScenariosIT extends DashboardFixture {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private static final double LOOK_AGAIN_MILLIS = 300;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "tombstone",
-                "durability",
-                "quorum-loss",
-                "gray-failure",
-                "grow-and-shrink",
-                "shopping-cart"
-            })
+    @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure", "shopping-cart"})
     void aScenarioPassesFromTheCommandLine(String name) throws IOException {
         runByCommand(name);
     }
 
+    @Test
+    @OwnCluster
+    void theScenarioThatChangesTheRingPassesFromTheCommandLine() throws IOException {
+        runByCommand("grow-and-shrink");
+    }
+
+    /** After another scenario, the nodes may be too busy to take notes about every key. */
+    @OwnCluster
     @ParameterizedTest
     @CsvSource({
         "read-repair, This is called read repair.",
@@ -73,18 +71,16 @@ abstract class DashboardScenarios {
                 .anyMatch(step -> step.contains(sentence));
     }
 
-    private static void runByCommand(String name) throws IOException {
+    static void runByCommand(String name) throws IOException {
         Path report = cluster.folder().resolve(name + ".json");
-        RealProcess command =
-                RealProcess.startFast(
-                        ClusterPlan.JVM_FLAGS,
+        RunningProgram command =
+                HostedProgram.start(
                         List.of("scenario", name, "--json", "--url=" + cluster.dashboardUrl()),
-                        Map.of(),
                         report);
         cluster.await(
                 "the scenario " + name + " has ended",
                 Duration.ofMinutes(3),
-                () -> !command.alive());
+                () -> !command.isAlive());
 
         String text = Files.readString(report);
         assertThat(command.exitStatus()).as(text).isZero();
@@ -127,6 +123,19 @@ abstract class DashboardScenarios {
             String text = new String(saved.readAllBytes(), StandardCharsets.UTF_8);
             passed("handoff", JSON.readTree(text));
         }
+    }
+
+    @Test
+    void ofTwoScenariosThatChangeAtOnceThePageShowsTheLater() {
+        Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+
+        page.evaluate(
+                "import('/js/bus.js').then(({ tell }) => ['quorum-loss', 'durability'].forEach(name"
+                        + " => tell('changed', { part: `scenario/${name}`, version: 1 })))");
+
+        seen(page.locator("[data-scenario][aria-current]"))
+                .hasAttribute("data-scenario", "durability");
     }
 
     private static void passed(String name, JsonNode report) {

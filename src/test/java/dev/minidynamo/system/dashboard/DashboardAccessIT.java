@@ -1,9 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -19,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The dashboard without a mouse, a script, colours, motion or room. */
-abstract class DashboardAccess {
+class DashboardAccessIT extends DashboardFixture {
 
     private static final int NARROW = 360;
 

@@ -1,9 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
-import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -26,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The table "What each node has", on the first screen, without "All controls". */
-abstract class DashboardTable {
+class DashboardTableIT extends DashboardFixture {
 
     private static DashboardPage open(String key, boolean scripts) {
         return new DashboardPage(
@@ -238,6 +234,7 @@ abstract class DashboardTable {
 
     @Test
     void aWriteOfAnyClientAppearsAndMovesOverTheRing() {
+        chromium.withMotion();
         DashboardPage page = open("cart/bob", true);
         seen(page.find("#stream")).hasAttribute("data-state", "live");
         page.page()

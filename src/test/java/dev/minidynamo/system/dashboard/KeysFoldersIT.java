@@ -1,8 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -30,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Folders, imports and deletions on the page Keys, and its questions while the network is split.
  */
-abstract class KeysFolders {
+class KeysFoldersIT extends DashboardFixture {
 
     /** The table is larger than one part of an upload. */
     private static final int ROWS = 3_000;

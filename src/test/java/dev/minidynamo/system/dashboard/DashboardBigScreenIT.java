@@ -1,7 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -15,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** The big screen with three nodes. {@link DemoIT} plays the whole demo script on it. */
-abstract class DashboardBigScreen {
+class DashboardBigScreenIT extends DashboardFixture {
 
     @Test
     void aSplitIsALineAndItsAnswersStandTogether() {

@@ -1,8 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -12,10 +9,12 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
+import dev.minidynamo.system.support.OwnCluster;
+
 import org.junit.jupiter.api.Test;
 
 /** The ring grows and shrinks under the eyes of somebody who has the page open. */
-abstract class DashboardRing {
+class DashboardRingIT extends DashboardFixture {
 
     private static final int KEYS = 100;
 
@@ -24,6 +23,7 @@ abstract class DashboardRing {
             new LocatorAssertions.ContainsTextOptions().setTimeout(120_000);
 
     @Test
+    @OwnCluster
     void aNodeJoinsGetsItsShareAndLeavesAgain() {
         post("/control/samples");
         DashboardPage page = live();

@@ -1,9 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -16,11 +12,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.system.support.OwnCluster;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.util.FileSystemUtils;
 
@@ -36,8 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The page Keys follows the cluster without a reload. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class KeysLive {
+class KeysLiveIT extends DashboardFixture {
 
     /** For work on 100,000 keys, on a busy machine. */
     private static final double LONG_MILLIS = 300_000;
@@ -213,7 +206,6 @@ abstract class KeysLive {
     }
 
     @Test
-    @Order(Order.DEFAULT + 2)
     void withoutScriptsTheButtonsLeadBackToTheListAndAFailedDeletionSaysWhatToDo() {
         store("kept/", 3);
         String list = cluster.dashboardUrl() + "/keys?prefix=kept%2F";
@@ -239,7 +231,7 @@ abstract class KeysLive {
     }
 
     @Test
-    @Order(Order.DEFAULT + 3)
+    @OwnCluster
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void noFrameContradictsItselfThroughTheGuideAnEmptyDiskAndAJoin() throws IOException {
         Page live = live().page();

@@ -1,8 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What the page says of a cluster with faults, and that it stays where it is while it says so. */
-abstract class DashboardFaultDisplay {
+class DashboardFaultDisplayIT extends DashboardFixture {
 
     private static final List<String> BUTTONS = List.of("Kill n1", "Remove n2", "Kill n3");
 

@@ -1,9 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
 
@@ -26,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** "What happened?": the replay of real nodes, after a node was killed during a write. */
-abstract class DashboardReplays {
+class DashboardReplaysIT extends DashboardFixture {
 
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
 
@@ -68,6 +64,7 @@ abstract class DashboardReplays {
         cluster.await(
                 "the hint is delivered",
                 () -> cluster.metric("dynamo_hints", List.of("n1", "n3")) == 0);
+        cluster.awaitAllShownUp();
     }
 
     private static List<String> steps(String query) {
@@ -88,23 +85,6 @@ abstract class DashboardReplays {
                 .anyMatch(KILLED.asPredicate())
                 .anyMatch(kept("lunch").asPredicate())
                 .anyMatch(delivered("lunch").asPredicate());
-    }
-
-    @Test
-    void aNodeThatIsKilledFromOutsideCrashes() {
-        cluster.put("n1", "fruit", "plum");
-        cluster.processOf("n3").orElseThrow().destroyForcibly();
-        cluster.awaitDown("n1", "n3");
-        cluster.put("n1", "fruit", "mango");
-        cluster.restart("n3");
-        cluster.await("n3 has its hint", () -> cluster.metric("dynamo_hints") == 0);
-        assertThat(String.join("\n", steps("?key=fruit")))
-                .containsSubsequence(
-                        "A client writes fruit = plum through n1.",
-                        "n3 crashes.",
-                        "A client writes fruit = mango through n1.",
-                        "keeps it as a hint for n3.",
-                        "delivers its hint to n3");
     }
 
     private static void control(String path) {

@@ -1,9 +1,5 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
-import static dev.minidynamo.system.dashboard.DashboardFixture.live;
-import static dev.minidynamo.system.dashboard.DashboardFixture.post;
-import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,10 +9,9 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import dev.minidynamo.system.support.OwnCluster;
+
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -27,8 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What users do on the dashboard: keys, faults and events. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class DashboardUse {
+class DashboardUseIT extends DashboardFixture {
 
     private static final String ODD = "<img src=x onerror=alert(1)>\"'&amp; \u00e9 \ud83e\udd84";
 
@@ -38,7 +32,7 @@ abstract class DashboardUse {
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
     @Test
-    @Order(1)
+    @OwnCluster
     void anEmptyClusterOffersSampleKeysOnThePageKeys() {
         DashboardPage page = live();
         seen(page.find("#events li").last()).containsText("3 nodes are up, and began without data");
@@ -107,6 +101,7 @@ abstract class DashboardUse {
 
     @Test
     void aValueIsPutAndReadBackThroughTheConsole() {
+        chromium.withMotion();
         DashboardPage page =
                 live(
                         new Browser.NewContextOptions()
@@ -183,6 +178,7 @@ abstract class DashboardUse {
 
     @Test
     void aRequestIsReplayedOnTheRing() {
+        chromium.withMotion();
         DashboardPage page = live();
         Locator play = page.find("[data-trace-do=play]");
         Locator steps = page.find(".trace ol > li");
@@ -201,48 +197,6 @@ abstract class DashboardUse {
 
         seen(steps.last()).hasAttribute("aria-current", "step");
         seen(play).hasText("Replay on the ring");
-    }
-
-    @Test
-    void aNodeKilledFromThePageMissesWritesAndGetsThemBackAsHints() throws Exception {
-        DashboardPage page = live();
-        long pid = cluster.processOf("n2").orElseThrow().pid();
-        assertThat(exists(pid)).isTrue();
-
-        page.labelled("Kill n2").click();
-        page.isIn("n2", "down");
-        assertThat(exists(pid)).isFalse();
-        assertThat(cluster.alive("n2")).isFalse();
-        seen(page.find(".sentence")).containsText("2 of 3 nodes up · writes OK (W=2) · n2 down");
-
-        cluster.awaitDown("n1", "n2"); // before, the answer may come before the hint for n2
-        cluster.awaitDown("n3", "n2");
-        page.operate("put", "missed-0", "while n2 was dead");
-        seen(page.result().locator("[data-answer=hinted]")).hasCount(1);
-        for (int i = 1; i < 7; i++) {
-            assertThat(cluster.put("n1", "missed-" + i, "while n2 was dead")).isEqualTo(204);
-        }
-        seen(page.find(".hints [data-node=n1] button")).hasText("keeps 7 for n2");
-        seen(page.find(".sentence")).containsText("7 hints waiting");
-        assertThat(cluster.send("GET", cluster.url("n1") + "/debug/hints", null).body())
-                .contains("\"count\":7");
-        seen(page.card("n2").locator(".asof")).containsText("as of");
-        page.lookUp("missed-0");
-        seen(page.find("#lookup-result [data-answer=unreachable]")).hasCount(1);
-        seen(page.find("#lookup-result")).containsText("hint for n2");
-        seen(page.find("#lookup-result tr[data-node=n1]"))
-                .containsText("newest of the nodes that answered");
-
-        page.labelled("Restart n2").click();
-        page.isIn("n2", "up");
-        seen(page.find(".hints [data-node=n1]")).hasText(Pattern.compile("keeps none|received"));
-        seen(page.find(".hints [data-node=n2]")).hasText("received 7 since its start");
-        seen(page.find(".sentence")).containsText("no hints waiting");
-        assertThat(cluster.processOf("n2").orElseThrow().pid()).isNotEqualTo(pid);
-        assertThat(cluster.get("n2", "missed-6")).isEqualTo("while n2 was dead");
-        assertThat(state())
-                .containsPattern("\"marks\":.*\"node\":\"n2\",\"what\":\"down\"")
-                .containsPattern("\"marks\":.*\"node\":\"n2\",\"what\":\"up\"");
     }
 
     @Test
@@ -265,22 +219,6 @@ abstract class DashboardUse {
                 "the keys are gone",
                 () -> cluster.send("GET", keys, null).body().startsWith("{\"keys\":[]"));
         seen(page.find("#copies [data-key^='traffic/']")).hasCount(0);
-    }
-
-    /** Asks the system, which knows nothing of the agent. */
-    private static boolean exists(long pid) {
-        return ProcessHandle.of(pid).isPresent();
-    }
-
-    @Test
-    void aNodeThatDiesByItselfIsShownAsSuchAndStartedAgain() {
-        DashboardPage page = live();
-
-        cluster.processOf("n3").orElseThrow().destroyForcibly();
-
-        seen(page.find("#events").getByText("ended by itself, exit status 137")).isVisible();
-        seen(page.find("#events").getByText("is back after").first()).isVisible();
-        page.isIn("n3", "up");
     }
 
     @Test
@@ -308,6 +246,8 @@ abstract class DashboardUse {
     void eventsAreFilteredAndHalted() {
         DashboardPage page = live();
         Locator storage = page.visible("#events li[data-category=storage]");
+        cluster.put("n1", "compacted?w=3", "dead");
+        cluster.put("n1", "compacted?w=3", "alive");
         cluster.send("POST", cluster.url("n1") + "/admin/snapshot", "");
         cluster.send("POST", cluster.url("n1") + "/admin/compact", "");
         seen(storage.getByText("wrote a snapshot").first()).isVisible();
