@@ -33,6 +33,8 @@ import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,6 +44,7 @@ import java.util.List;
  * nodes hold three copies of each key; two must answer a read, and two must store a write.
  */
 @DisplayName("The Dynamo paper, §4")
+@Execution(ExecutionMode.CONCURRENT)
 class DynamoPaperTest {
 
     private final Key key = key(0);

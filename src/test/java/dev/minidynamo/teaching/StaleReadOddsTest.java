@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 import java.util.Map;
 
 /** How often a read is old. */
+@Execution(ExecutionMode.CONCURRENT)
 class StaleReadOddsTest {
 
     private static StaleReadOdds odds(int r, int w) {

@@ -11,6 +11,8 @@ import dev.minidynamo.client.bulk.RepeatedKeys;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /** Files as people have them, and what becomes of their records. */
+@Execution(ExecutionMode.CONCURRENT)
 class ImportFileTest {
 
     private static final List<String> CLEAN =

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.minidynamo.api.KeyLimits;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +29,7 @@ import java.util.stream.LongStream;
  * Random tables by RFC 4180, with cells of any text. {@code -Dimport.seeds} sets their number, and
  * {@code -Dimport.firstSeed} chooses others.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class RegularTablesTest {
 
     private static final List<String> PIECES =

@@ -24,6 +24,8 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
 
 /** Films the pages of simulated nodes through faults, and checks each frame against itself. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class PageFramesTest {
 
     private static final int KEYS = 1_200;

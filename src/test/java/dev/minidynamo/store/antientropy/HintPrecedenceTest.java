@@ -23,6 +23,8 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 @DisplayName("Anti-entropy gives way to hints, but not for ever (P4)")
+@Execution(ExecutionMode.CONCURRENT)
 class HintPrecedenceTest {
 
     private static final int KEYS = 3_000;

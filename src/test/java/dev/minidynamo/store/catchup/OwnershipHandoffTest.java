@@ -15,10 +15,13 @@ import dev.minidynamo.store.model.Key;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
 @DisplayName("Copies on nodes that do not own them leave once the owners have them (P4)")
+@Execution(ExecutionMode.CONCURRENT)
 class OwnershipHandoffTest {
 
     private final Story story = Story.ofNodes(5).asInProduction().seed(3).start();

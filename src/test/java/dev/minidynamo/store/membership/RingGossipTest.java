@@ -20,11 +20,14 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
 @DisplayName("A newer ring is learned from whoever has it")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class RingGossipTest {
 
     private static final int REQUESTS = 50;

@@ -8,6 +8,8 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+@Execution(ExecutionMode.CONCURRENT)
 class RingTest {
 
     private static ClusterConfig cluster(int nodes, int vnodes, int n, String... zones) {

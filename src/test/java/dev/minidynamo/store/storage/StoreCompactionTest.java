@@ -9,10 +9,13 @@ import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When compaction begins, and how much it copies. */
+@Execution(ExecutionMode.CONCURRENT)
 class StoreCompactionTest {
 
     private static final long COMPACT_FROM = 128 << 10;

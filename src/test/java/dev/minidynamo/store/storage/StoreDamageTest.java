@@ -16,6 +16,8 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** P9, P11: what a store does about records it cannot read, and about a disk without space. */
+@Execution(ExecutionMode.CONCURRENT)
 class StoreDamageTest {
 
     private final StoreFixture fixture = new StoreFixture(1).open();

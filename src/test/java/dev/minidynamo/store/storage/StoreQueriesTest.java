@@ -22,6 +22,8 @@ import dev.minidynamo.store.storage.records.CellRecord;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** What a store tells of its entries: pages of keys, cells by token, hashes, and what is dead. */
+@Execution(ExecutionMode.CONCURRENT)
 class StoreQueriesTest {
 
     private static final byte[] K = {'k'};

@@ -17,12 +17,15 @@ import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Which cells a store keeps, through power losses, snapshots and compaction. */
+@Execution(ExecutionMode.CONCURRENT)
 class WalStoreTest {
 
     private final StoreFixture fixture = new StoreFixture(1).open();

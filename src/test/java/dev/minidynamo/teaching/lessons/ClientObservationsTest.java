@@ -8,6 +8,8 @@ import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What the page says of the answers that clients got. */
+@Execution(ExecutionMode.CONCURRENT)
 public class ClientObservationsTest {
 
     public static final String DELETED_WHILE_ONE_IS_DOWN =

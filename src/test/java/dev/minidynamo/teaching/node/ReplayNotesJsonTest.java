@@ -16,6 +16,8 @@ import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ReplayNotesJsonTest {
 
     private static final Key KEY = Key.of(new byte[] {'a', (byte) 0xff});

@@ -10,12 +10,15 @@ import dev.minidynamo.teaching.replay.ReplayEvent.Storage;
 import dev.minidynamo.teaching.replay.capture.Note.Operation;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes.State;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ReplayNarratorTest {
 
     private static final MessageLabel DONE =

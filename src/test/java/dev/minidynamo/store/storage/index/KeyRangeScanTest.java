@@ -15,6 +15,8 @@ import dev.minidynamo.teaching.simulator.SimLoop;
 import dev.minidynamo.teaching.simulator.SimProcess;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** A page of keys is right, and its cost does not depend on the other keys of the store. */
+@Execution(ExecutionMode.CONCURRENT)
 class KeyRangeScanTest {
 
     private static final int BLOCK_KEYS =

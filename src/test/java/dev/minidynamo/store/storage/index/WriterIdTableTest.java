@@ -10,11 +10,14 @@ import dev.minidynamo.store.storage.StoreFixture;
 import dev.minidynamo.store.storage.records.CellRecord;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
+@Execution(ExecutionMode.CONCURRENT)
 class WriterIdTableTest {
 
     private static final NodeId N1 = new NodeId("n1");

@@ -20,6 +20,8 @@ import dev.minidynamo.teaching.simulator.SimDisk.Operation;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+@Execution(ExecutionMode.CONCURRENT)
 class OfflineFolderReaderTest {
 
     private static final Set<Operation> READING =

@@ -6,12 +6,15 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.stream.IntStream;
 
+@Execution(ExecutionMode.CONCURRENT)
 class ReplayNoteBufferTest {
 
     private long nanos;
