@@ -42,10 +42,10 @@ COPY --from=system / /
 COPY --from=build /java /opt/java
 ENV PATH=/opt/java/bin:/usr/bin:/bin LANG=C.UTF-8
 WORKDIR /app
-COPY docker/healthy docker/compose.json docker/one-container.json ./
+COPY deploy/copy-folder.sh docker/healthy docker/compose.json docker/one-container.json ./
 COPY docker/mini-dynamo /usr/bin/
 # A download of the sources may have lost the permissions of its files.
-RUN chmod 0755 healthy /usr/bin/mini-dynamo && chmod 0644 compose.json one-container.json && cp compose.json nodes.json
+RUN chmod 0755 healthy /usr/bin/mini-dynamo && chmod 0644 copy-folder.sh compose.json one-container.json && cp compose.json nodes.json
 COPY --from=build /layers/dependencies/ ./
 COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./

@@ -3,6 +3,7 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.system.support.ManualCommands;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -12,7 +13,9 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Changes a folder at the worst moments of its copy. {@code BackupIT} copies those of real nodes.
@@ -81,10 +84,28 @@ class CopyFolderScriptTest {
     }
 
     @Test
-    void aFailedCopyHasNoManifestAndIsNotMixedWithTheNext() {
+    void aFailedCopyLeavesNothingAndAWholeOneIsNotOverwritten() throws Exception {
         assertThatThrownBy(() -> copy("ln() { false; }"))
                 .hasMessageContaining("cannot make hard links");
-        assertThat(copied("manifest")).doesNotExist();
+        assertThat(folder).isDirectoryNotContaining("glob:**/the copy*");
+        copy("");
         assertThatThrownBy(() -> copy("")).hasMessageContaining("exists already");
+    }
+
+    @Test
+    void noNodeStartsFromACopyThatWasKilled() throws Exception {
+        ManualCommands.type(folder, "printf time >n1/clock");
+        assertThatThrownBy(
+                () -> copy("cp() { command cp \"$@\"; case $1 in */2.seg) kill -9 $$;; esac; }"));
+
+        try (Stream<Path> left = Files.list(folder)) {
+            Path unfinished =
+                    left.filter(path -> path.toString().contains("the copy"))
+                            .findAny()
+                            .orElseThrow();
+            assertThat(unfinished.toString()).contains("the copy.unfinished.");
+            assertThatThrownBy(() -> FileDisk.open(unfinished))
+                    .hasMessageContaining("it has no data of a node");
+        }
     }
 }
