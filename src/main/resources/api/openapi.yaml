@@ -155,7 +155,7 @@ paths:
       summary: List keys in order, or read one key that a path cannot contain
       description: |
         With `key`, this is a read like that of `/kv/{key}`, with the same parameters. Without `key`, it returns a page of keys, and accepts
-        `prefix`, `start`, `end`, `reverse`, `limit`, `cursor`, `values`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
+        `prefix`, `start`, `end`, `reverse`, `limit`, `cursor`, `values`, `complete`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
         find, or it fails. A page can end early, so go on until `cursor` is null.
       parameters: &listParameters
         - name: key
@@ -190,6 +190,7 @@ paths:
           in: query
           description: With `true`, each entry has its value. The page ends at about 2 MiB of values.
           schema: { type: boolean }
+        - $ref: "#/components/parameters/complete"
         - $ref: "#/components/parameters/r"
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/mode"
@@ -279,6 +280,7 @@ paths:
         - $ref: "#/components/parameters/w"
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
+        - $ref: "#/components/parameters/complete"
         - $ref: "#/components/parameters/deadline"
       requestBody:
         required: true
@@ -495,6 +497,13 @@ components:
       name: repair
       in: query
       description: With `false`, the read repairs no replica. It is then sloppy.
+      schema: { type: boolean }
+    complete:
+      name: complete
+      in: query
+      description: >-
+        With `true`, a list and the reads of a batch wait for every member that is up, and so find every acknowledged write. The answer
+        names the other members in `unheard`.
       schema: { type: boolean }
     explain:
       name: explain
@@ -848,6 +857,10 @@ components:
       required: [results]
       properties:
         results: { type: array, items: { $ref: "#/components/schemas/BatchResult" }, description: "One for each line, in their order." }
+        unheard: &unheard
+          type: array
+          items: { type: string }
+          description: With `complete=true`, the members that did not answer. Writes that only they hold are missing.
     BatchProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"
@@ -856,6 +869,7 @@ components:
             line: { type: integer, description: "The line that is not valid, from 1." }
             outcome: { type: string, enum: [rejected, indeterminate], description: "With `rejected`, no line has stored anything." }
             results: { type: array, items: { $ref: "#/components/schemas/BatchResult" } }
+            unheard: *unheard
     Page:
       type: object
       required: [keys, cursor]
@@ -876,3 +890,4 @@ components:
         cursor:
           type: [string, "null"]
           description: The cursor of the next page; null on the last page.
+        unheard: *unheard

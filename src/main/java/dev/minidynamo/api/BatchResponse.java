@@ -11,9 +11,11 @@ import java.util.List;
  * is part of a problem document.
  *
  * @param line the line that is not valid, if the whole batch was refused because of it
+ * @param unheard with {@code complete=true}, the members whose writes the reads may have missed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record BatchResponse(@Nullable List<Result> results, @Nullable Integer line) {
+public record BatchResponse(
+        @Nullable List<Result> results, @Nullable Integer line, @Nullable List<String> unheard) {
 
     /**
      * The result of one line. After a get, it also has the fields of {@link ValueFields}.

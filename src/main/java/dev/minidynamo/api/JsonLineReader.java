@@ -71,26 +71,28 @@ public final class JsonLineReader implements KeySource {
 
     private final InputStream in;
     private final boolean batch;
+    private final long nowMillis;
     private @Nullable JsonParser opened;
     private boolean inArray;
     private int line = 1;
 
-    private JsonLineReader(InputStream in, boolean batch) {
+    private JsonLineReader(InputStream in, boolean batch, long nowMillis) {
+        this.nowMillis = nowMillis;
         this.in = in;
         this.batch = batch;
     }
 
     /** Returns a reader of lines that store values. */
     public static JsonLineReader ofExport(InputStream in) {
-        return new JsonLineReader(in, false);
+        return new JsonLineReader(in, false, System.currentTimeMillis());
     }
 
     /**
      * Returns a reader that also knows the fields {@code get}, {@code delete}, {@code context} and
      * {@code ttl}.
      */
-    public static JsonLineReader ofBatch(InputStream in) {
-        return new JsonLineReader(in, true);
+    public static JsonLineReader ofBatch(InputStream in, long nowMillis) {
+        return new JsonLineReader(in, true, nowMillis);
     }
 
     @Override
@@ -367,7 +369,7 @@ public final class JsonLineReader implements KeySource {
                         + ".");
     }
 
-    private static long expiry(JsonParser parser) {
+    private long expiry(JsonParser parser) {
         long millis;
         try {
             boolean fraction = parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT;
@@ -383,7 +385,7 @@ public final class JsonLineReader implements KeySource {
                                     + " not expire.")
                             .formatted(millis));
         }
-        if (millis - System.currentTimeMillis() > KeyLimits.MAX_TTL_SECONDS * 1000) {
+        if (millis - nowMillis > KeyLimits.MAX_TTL_SECONDS * 1000) {
             throw new InvalidInputException("\"expiresAtMillis\" is more than ten years from now.");
         }
         return millis;

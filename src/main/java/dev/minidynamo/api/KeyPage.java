@@ -9,8 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** {@code GET /kv?prefix=}: a page of keys, and the cursor of the next page, if any. */
-public record KeyPage(List<Entry> keys, @Nullable String cursor) {
+/**
+ * {@code GET /kv?prefix=}: a page of keys, and the cursor of the next page, if any.
+ *
+ * @param unheard with {@code complete=true}, the members whose writes may be missing
+ */
+public record KeyPage(
+        List<Entry> keys,
+        @Nullable String cursor,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> unheard) {
 
     /**
      * One key, as text for display and percent-encoded for requests. With {@code values=true}, it

@@ -64,14 +64,16 @@ public final class AnswerReader {
     private @Nullable KeyPage page() {
         List<KeyPage.Entry> keys = null;
         String cursor = null;
+        List<String> unheard = null;
         for (String name = nextField(); name != null; name = nextField()) {
             switch (name) {
                 case "keys" -> keys = list(JsonToken.START_OBJECT, this::entry);
                 case "cursor" -> cursor = text();
+                case "unheard" -> unheard = list(JsonToken.VALUE_STRING, this::text);
                 default -> parser.skipChildren();
             }
         }
-        return keys == null ? null : new KeyPage(keys, cursor);
+        return keys == null ? null : new KeyPage(keys, cursor, unheard);
     }
 
     /** Reads an entry of a page, or one of its {@code values}, which has no key. */
@@ -117,14 +119,16 @@ public final class AnswerReader {
     private BatchResponse batch() {
         List<BatchResponse.Result> results = null;
         Integer line = null;
+        List<String> unheard = null;
         for (String name = nextField(); name != null; name = nextField()) {
             switch (name) {
                 case "results" -> results = list(JsonToken.START_OBJECT, this::result);
                 case "line" -> line = parser.getIntValue();
+                case "unheard" -> unheard = list(JsonToken.VALUE_STRING, this::text);
                 default -> parser.skipChildren();
             }
         }
-        return new BatchResponse(results, line);
+        return new BatchResponse(results, line, unheard);
     }
 
     private BatchResponse.Result result() {

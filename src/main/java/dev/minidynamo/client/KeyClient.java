@@ -50,6 +50,7 @@ public final class KeyClient {
     private final Failover failover;
     private final Duration timeout;
     private final WriteDeadlines deadlines;
+    private final ReadGaps gaps = new ReadGaps();
 
     /** The servers that have been found to run an older release. */
     private final Set<Server> older = ConcurrentHashMap.newKeySet();
@@ -86,6 +87,10 @@ public final class KeyClient {
 
     public Failover failover() {
         return failover;
+    }
+
+    public ReadGaps gaps() {
+        return gaps;
     }
 
     // ---- one key
@@ -199,13 +204,20 @@ public final class KeyClient {
      * @param cursor that of the previous page, or empty
      */
     public ServerAnswer list(byte[] prefix, String cursor, int limit, KeyQuery query) {
+        return failover.untilDone(server ->
+                completeIfKnown(
+                        server,
+                        query,
+                        known -> read(server, formsOfList(prefix, cursor, limit, known))));
+    }
+
+    private static List<String> formsOfList(
+            byte[] prefix, String cursor, int limit, KeyQuery query) {
         KeyQuery old = query.with("values", null).with("repair", null);
-        List<String> forms =
-                List.of(
-                        query.pathOfList(prefix, cursor, limit),
-                        old.pathOfList(prefix, cursor, limit),
-                        old.pathOfList(prefix, cursor, Math.min(limit, MAX_OLD_PAGE_KEYS)));
-        return failover.untilDone(server -> read(server, forms));
+        return List.of(
+                query.pathOfList(prefix, cursor, limit),
+                old.pathOfList(prefix, cursor, limit),
+                old.pathOfList(prefix, cursor, Math.min(limit, MAX_OLD_PAGE_KEYS)));
     }
 
     /**
@@ -215,6 +227,11 @@ public final class KeyClient {
      * @param bytes its size, as it was counted for {@link LinkEstimate#hasRoom}
      */
     public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
+            throws IOException {
+        return completeIfKnown(server, query, known -> postOnce(server, lines, bytes, known));
+    }
+
+    private Attempt postOnce(Server server, byte[] lines, long bytes, KeyQuery query)
             throws IOException {
         NodeClient.Body body = new NodeClient.Body("application/x-ndjson", lines);
         long allowed = failover.link().allowedMillis(bytes);
@@ -314,6 +331,31 @@ public final class KeyClient {
 
     private static boolean takesBatches(ServerAnswer time) {
         return time.header(KeyHeaders.TIME) != null || cartPrefixesIn(time) != null;
+    }
+
+    private interface QuerySender {
+        Attempt send(KeyQuery query) throws IOException;
+    }
+
+    /**
+     * Leaves out the parameter {@code complete} if a server refuses the request only because of it.
+     */
+    private Attempt completeIfKnown(Server server, KeyQuery query, QuerySender sender)
+            throws IOException {
+        Attempt first = sender.send(gaps.isOlder(server) ? query.withoutComplete() : query);
+        if (!query.isComplete() || gaps.isOlder(server) || !isBadRequest(first)) {
+            return first;
+        }
+        Attempt second = sender.send(query.withoutComplete());
+        if (second.answer() != null && !isBadRequest(second)) {
+            gaps.addOlderServer(server);
+        }
+        return second;
+    }
+
+    private static boolean isBadRequest(Attempt attempt) {
+        ServerAnswer answer = attempt.answer();
+        return answer != null && answer.status() == 400;
     }
 
     private interface Form {

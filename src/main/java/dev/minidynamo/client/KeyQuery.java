@@ -47,6 +47,21 @@ public final class KeyQuery {
         return with("values", "true");
     }
 
+    /**
+     * Lets lists, and the reads of batches, find every acknowledged write; see {@link ReadGaps}.
+     */
+    public KeyQuery complete() {
+        return with("complete", "true");
+    }
+
+    boolean isComplete() {
+        return encoded.containsKey("complete");
+    }
+
+    KeyQuery withoutComplete() {
+        return with("complete", null);
+    }
+
     /** Leaves old copies as they are. Nodes of older releases repair them all the same. */
     public KeyQuery withoutRepair() {
         return with("repair", "false");
@@ -65,7 +80,7 @@ public final class KeyQuery {
     public String pathOf(KeyLine line) {
         long expiry = expiryOf(line);
         KeyQuery query = expiry == Cell.NEVER ? this : with("expires", String.valueOf(expiry));
-        return "/kv?key=" + EncodedKey.encode(line.key()) + query.text();
+        return "/kv?key=" + EncodedKey.encode(line.key()) + query.withoutComplete().text();
     }
 
     /** Returns the same request for older releases, which know an expiry only in whole seconds. */
@@ -73,7 +88,9 @@ public final class KeyQuery {
         long expiry = expiryOf(line);
         long seconds = Math.max(1, Math.round((expiry - nowMillis) / 1e3));
         KeyQuery query = expiry == Cell.NEVER ? this : ttl(String.valueOf(seconds));
-        return "/kv?key=" + EncodedKey.encode(line.key()) + query.with("repair", null).text();
+        return "/kv?key="
+                + EncodedKey.encode(line.key())
+                + query.with("repair", null).withoutComplete().text();
     }
 
     private static long expiryOf(KeyLine line) {

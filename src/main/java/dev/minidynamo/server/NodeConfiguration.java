@@ -234,7 +234,9 @@ public class NodeConfiguration {
                 node.ring(),
                 transport::mismatchedPeers,
                 node.gossip()::sloppyConfig,
-                node::contextCodec);
+                node::contextCodec,
+                node.failureDetector()::recentClusterMillis,
+                node.problemMonitor()::isBypassed);
     }
 
     @Bean

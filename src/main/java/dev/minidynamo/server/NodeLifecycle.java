@@ -9,6 +9,8 @@ import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.membership.NodesFileDifference;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
 
@@ -67,11 +69,12 @@ public class NodeLifecycle implements SmartLifecycle {
                     transport.connect(node.ring().members().config(), node, linkFaults);
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
                     node.gossip().onLeft(this::endProcess);
+                    node.gossip().addresses().onMove(fileSource, this::follow);
+                    node.store().startWarnings().forEach(warning -> LOG.warn("{}", warning));
                     node.ringChanges().setDrainMillis(drainMillis);
                     node.ringChanges().setFileSource(fileSource);
                     node.onFileDifference(NodeLifecycle::logFileDifference);
-                    node.failureDetector()
-                            .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
+                    node.failureDetector().onSecondProcess(this::logSecondProcess);
                     node.onSetAside(notice -> LOG.warn("{}", notice));
                     node.problemMonitor()
                             .listen(
@@ -83,6 +86,15 @@ public class NodeLifecycle implements SmartLifecycle {
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });
         running = true;
+    }
+
+    private void follow(ClusterConfig.Member moved) {
+        LOG.info("{} has moved to {}.", moved.id(), moved.address());
+        transport.move(moved);
+    }
+
+    private void logSecondProcess(NodeId peer) {
+        LOG.warn("{}", NodeEventLog.runsTwice(node.ring().members().config().member(peer)));
     }
 
     private static void logFileDifference(String difference) {

@@ -231,6 +231,7 @@ public class NodeAssembly {
         Clock clock = environment.clock();
         Scheduler scheduler = environment.scheduler();
         store.expireBy(failureDetector::clusterMillis);
+        failureDetector.watchOwnSpace(store::isFull);
 
         NodesFileRingChange nodesFile = new NodesFileRingChange(options.cluster());
         SavedRing savedRing = new SavedRing(ring.members(), environment.disk(), store);

@@ -9,11 +9,13 @@ import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.SetAsideStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
@@ -42,6 +44,7 @@ public final class NodeEventLog {
      */
     private static final int MAX_EVENTS = 200;
 
+    private final Ring ring;
     private final WalStore store;
     private final HintManager hintManager;
     private final CatchUpManager catchUp;
@@ -72,6 +75,7 @@ public final class NodeEventLog {
     private Consumer<String> fileListener = _ -> {};
 
     NodeEventLog(
+            Ring ring,
             WalStore store,
             HintManager hintManager,
             CatchUpManager catchUp,
@@ -81,6 +85,7 @@ public final class NodeEventLog {
             RingChangeCoordinator ringChanges,
             NodeProblemMonitor problemMonitor,
             NodeEnvironment environment) {
+        this.ring = ring;
         this.store = store;
         this.hintManager = hintManager;
         this.catchUp = catchUp;
@@ -117,7 +122,8 @@ public final class NodeEventLog {
             add("blank", "Began with an empty folder, and has not caught up yet.");
         }
         failureDetector.onChange(this::peerChanged);
-        failureDetector.onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));
+        failureDetector.onSecondProcess(
+                peer -> add("peer_twice", runsTwice(ring.members().config().member(peer))));
         hintManager.onLoss(this::hintLost);
         problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
         timer = environment.scheduler().every(PERIOD_MILLIS, this::poll);
@@ -131,12 +137,14 @@ public final class NodeEventLog {
         return catchUp.mayAnswer() == ReadEligibility.YES;
     }
 
-    /** Returns the advice for an operator if two processes run with copies of one data folder. */
-    public static String runsTwice(NodeId peer) {
+    /** Returns the advice for an operator if two processes run as one member. */
+    public static String runsTwice(ClusterConfig.Member member) {
         return "Two processes run as "
-                + peer
-                + ", with copies of one data folder. Stop one of them, move its folder away,"
-                + " and start it with an id of its own.";
+                + member.id()
+                + ". The cluster uses the one at "
+                + member.address()
+                + ", so stop the other: a machine that was replaced, or a copy of the data folder."
+                + " It can join with an empty folder and an id of its own.";
     }
 
     private void peerChanged(NodeId peer, Liveness liveness) {

@@ -17,6 +17,9 @@ public record NodeProblem(String subject, String text) {
     /** The subject if a change of the ring that needs no command is refused again and again. */
     public static final String RING_CHANGE = "ring change";
 
+    /** The subject if the other members send their requests for this node to another address. */
+    public static final String ADDRESS = "address";
+
     /** The subject if the memory for keys is full or nearly full. */
     public static final String MEMORY = "memory";
 

@@ -6,6 +6,7 @@ import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.MemberAddresses;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
@@ -42,6 +43,7 @@ public final class NodeProblemMonitor {
     private final FailureDetector failureDetector;
     private final TimestampGuard timestampGuard;
     private final RingChangeCoordinator ringChanges;
+    private final MemberAddresses addresses;
     private final TombstoneReaper reaper;
     private final Clock clock;
 
@@ -53,6 +55,8 @@ public final class NodeProblemMonitor {
 
     /** The failures at the check before the last one, by subject. */
     private Map<String, Failure> earlier = new LinkedHashMap<>();
+
+    private volatile boolean bypassed;
 
     /**
      * @param progress a number that changes whenever the work advances
@@ -69,6 +73,7 @@ public final class NodeProblemMonitor {
             FailureDetector failureDetector,
             TimestampGuard timestampGuard,
             RingChangeCoordinator ringChanges,
+            MemberAddresses addresses,
             TombstoneReaper reaper,
             Clock clock) {
         this.self = self;
@@ -79,6 +84,7 @@ public final class NodeProblemMonitor {
         this.failureDetector = failureDetector;
         this.timestampGuard = timestampGuard;
         this.ringChanges = ringChanges;
+        this.addresses = addresses;
         this.reaper = reaper;
         this.clock = clock;
     }
@@ -94,6 +100,11 @@ public final class NodeProblemMonitor {
         return failures.values().stream().filter(Failure::lasts).map(Failure::problem).toList();
     }
 
+    /** Whether the problem {@link NodeProblem#ADDRESS} lasts. Any thread may call it. */
+    public boolean isBypassed() {
+        return bypassed;
+    }
+
     /** Looks at all parts; called about once a second. */
     void check(StoreStatus storage, HintStatus hints, AntiEntropyStatus repair) {
         earlier = failures;
@@ -103,6 +114,9 @@ public final class NodeProblemMonitor {
         checkCatchUp(repair);
         checkPeers(hints);
         checkHintLimits(hints);
+        bypassed =
+                problems().stream()
+                        .anyMatch(problem -> problem.subject().equals(NodeProblem.ADDRESS));
         notifyOfNew(earlier, failures, endListeners);
         notifyOfNew(failures, earlier, beginListeners);
     }
@@ -128,7 +142,7 @@ public final class NodeProblemMonitor {
                     "The memory for keys is " + state + reaper.advice().forMemory() + ".");
         }
         String snapshot = store.upkeep().snapshotFailure();
-        if (storage.log().spaceShort()) {
+        if (store.upkeep().isDiskFull()) {
             add(
                     NodeProblem.DISK_SPACE,
                     0,
@@ -157,6 +171,7 @@ public final class NodeProblemMonitor {
     }
 
     private void checkRing() {
+        add(NodeProblem.ADDRESS, SHORT_MILLIS, addresses.bypassProblem());
         add(NodeProblem.NODES_FILE, 0, ringChanges.fileRefusal());
         String objection = ringChanges.objection();
         if (!objection.isEmpty()) { // It names how much is left, so it changes with any progress.

@@ -107,16 +107,20 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->
                     catchUp.onceReadable(read.key(), () -> replica.read(read, onReply));
-            case Request.ListKeys list -> list(list, onReply);
+            case Request.ListKeys list -> replica.scan(list, withState(onReply));
+            case Request.ListInTransit(Request.ListKeys list) ->
+                    replica.scanInTransit(list, catchUp.partitionsToHandOver(), withState(onReply));
             case Request.Scan scan -> replica.scan(scan.toListKeys(), onReply);
             case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
-            case Request.Ping _ ->
-                    onReply.accept(
-                            new Reply.Pong(
-                                    clock.wallMillis(),
-                                    catchUp.mayAnswer() == ReadEligibility.YES,
-                                    catchUp.blankMillisAgo(),
-                                    failureDetector.peer(from).watermark()));
+            case Request.Ping _ -> {
+                gossip.addresses().onHeartbeat(from);
+                onReply.accept(
+                        new Reply.Pong(
+                                clock.wallMillis(),
+                                catchUp.mayAnswer() == ReadEligibility.YES,
+                                catchUp.blankMillisAgo(),
+                                failureDetector.peer(from).watermark()));
+            }
             case Request.TreeHashes hashes ->
                     onReply.accept(antiEntropy.handler().treeHashes(from, hashes));
             case Request.LeafList leaves -> onReply.accept(antiEntropy.handler().leafList(leaves));
@@ -124,22 +128,20 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.ConfirmTombstones confirm ->
                     reaper.handler().confirm(from, confirm, onReply);
             case Request.ReapTombstones reap -> reaper.handler().reap(reap, onReply);
-            case Request.ShareRing(Membership theirs) -> gossip.share(theirs, onReply);
+            case Request.ShareRing(Membership theirs) -> gossip.share(from, theirs, onReply);
             case Request.PrepareChange() -> onReply.accept(ringChanges.prepared());
             case Request.ChangeRing change -> ringChanges.handle(from, change, onReply);
         }
     }
 
     /** The state is taken first, because a page can miss keys that are copied while it is made. */
-    private void list(Request.ListKeys request, Consumer<Reply> onReply) {
+    private Consumer<Reply> withState(Consumer<Reply> onReply) {
         boolean copying = catchUp.pendingPartitions() > 0;
         boolean synchronised = catchUp.mayAnswer() == ReadEligibility.YES;
-        replica.scan(
-                request,
-                reply ->
-                        onReply.accept(
-                                reply instanceof Reply.Page page
-                                        ? new Reply.Listed(page, copying, synchronised)
-                                        : reply));
+        return reply ->
+                onReply.accept(
+                        reply instanceof Reply.Page page
+                                ? new Reply.Listed(page, copying, synchronised)
+                                : reply);
     }
 }

@@ -46,7 +46,8 @@ class AnswerReaderTest {
                                         null),
                                 new KeyPage.Entry(
                                         "c", "c", "3-n1", 6, 8, null, null, null, null, cart)),
-                        "Yw");
+                        "Yw",
+                        List.of("n3"));
 
         assertThat(AnswerReader.page(json(page))).usingRecursiveComparison().isEqualTo(page);
     }
@@ -68,7 +69,8 @@ class AnswerReaderTest {
                         null,
                         List.of(ValueFields.NONE));
 
-        BatchResponse read = AnswerReader.batch(json(new BatchResponse(List.of(result), 3)));
+        BatchResponse read =
+                AnswerReader.batch(json(new BatchResponse(List.of(result), 3, List.of("n2"))));
 
         assertThat(read.line()).isEqualTo(3);
         assertThat(read.results())

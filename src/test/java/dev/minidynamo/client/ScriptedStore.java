@@ -111,7 +111,9 @@ public final class ScriptedStore {
     }
 
     private Response batch(Sent request, Fault fault) {
-        KeySource lines = JsonLineReader.ofBatch(new ByteArrayInputStream(request.body()));
+        KeySource lines =
+                JsonLineReader.ofBatch(
+                        new ByteArrayInputStream(request.body()), System.currentTimeMillis());
         StringJoiner results = new StringJoiner(",", "{\"results\":[", "]}");
         Set<String> failed = new HashSet<>();
         try {

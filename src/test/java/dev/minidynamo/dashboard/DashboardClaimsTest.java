@@ -281,7 +281,7 @@ class DashboardClaimsTest {
     private boolean writes(SimNode node, QuorumMode how) {
         return newKeys(node.node().ring()).stream()
                 .allMatch(key ->
-                        story.put(node.index, key, w(2, how)) instanceof WriteOutcome.Written);
+                        story.tryPut(node.index, key, w(2, how)) instanceof WriteOutcome.Written);
     }
 
     // ---- the reports

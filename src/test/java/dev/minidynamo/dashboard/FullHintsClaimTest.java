@@ -62,7 +62,7 @@ class FullHintsClaimTest {
         story.nodes().subList(nodes - down, nodes).forEach(story::kill);
         story.waitFor(seconds(5));
         List<WriteOutcome> outcomes =
-                keys(0, 100).stream().map(key -> story.put(N1, key, w(2))).toList();
+                keys(0, 100).stream().map(key -> story.tryPut(N1, key, w(2))).toList();
         story.waitFor(seconds(2));
 
         ClusterSnapshot snapshot = snapshotOf(story);

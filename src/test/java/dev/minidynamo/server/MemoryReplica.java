@@ -64,6 +64,8 @@ public final class MemoryReplica implements RequestHandler {
             }
             case Request.Ping _ -> new Reply.Pong(0, true, -1, RecordCountWatermark.NONE);
             case Request.ListKeys list -> new Reply.Listed(page(list), false, true);
+            case Request.ListInTransit _ ->
+                    new Reply.Listed(new Reply.Page(List.of(), false), false, true);
             case Request.Scan scan -> page(scan.toListKeys());
             case Request.Inspect(Key key) -> {
                 Cell cell = cells.get(key);

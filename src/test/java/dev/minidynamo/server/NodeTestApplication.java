@@ -105,6 +105,8 @@ class NodeTestApplication {
                 new Ring(config),
                 Set::of,
                 () -> config,
-                () -> ContextCodec.DEFAULT);
+                () -> ContextCodec.DEFAULT,
+                System::currentTimeMillis,
+                () -> false);
     }
 }

@@ -135,6 +135,12 @@ public final class TestNode implements AutoCloseable {
 
     public volatile DeadEntryCost deadEntryCost = DeadEntryCost.LOW;
 
+    public volatile boolean full;
+    public volatile boolean peerFull;
+
+    /** How far the time of the majority is ahead of this machine's. */
+    public volatile long clusterAheadMillis;
+
     /** The cost in the last message of a peer. */
     public volatile DeadEntryCost peerDeadEntryCost = DeadEntryCost.UNKNOWN;
 
@@ -179,7 +185,11 @@ public final class TestNode implements AutoCloseable {
                                                     ring,
                                                     transport::mismatchedPeers,
                                                     () -> ring.members().config(),
-                                                    () -> ContextCodec.DEFAULT));
+                                                    () -> ContextCodec.DEFAULT,
+                                                    () ->
+                                                            System.currentTimeMillis()
+                                                                    + clusterAheadMillis,
+                                                    () -> false));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
                             c.registerBean(BatchHeaderExchange.class, () -> identity);
@@ -237,13 +247,15 @@ public final class TestNode implements AutoCloseable {
                         clock.wallMillis(),
                         RecordCountWatermark.NONE,
                         Horizon.NEW,
-                        deadEntryCost);
+                        deadEntryCost,
+                        full);
             }
 
             @Override
             public void observe(BatchHeader peer, String process) {
                 hlc.observe(peer.timestamp());
                 peerDeadEntryCost = peer.deadEntryCost();
+                peerFull = peer.full();
             }
 
             @Override

@@ -71,9 +71,9 @@ class WhatClientsSeeTest {
         start(3);
         story.put(owner1, LUNCH, "soup", w(2, mode));
         story.killFor(owner3, seconds(8));
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "fish", w(2, mode));
         story.waitFor(seconds(5));
-        assertThat(story.put(owner2, LUNCH, "cake", w(2, mode))).isWritten();
+        story.put(owner2, LUNCH, "cake", w(2, mode));
         assertThat(story.get(owner1, LUNCH, r(2, mode))).hasValues("cake");
         story.waitUntil(() -> holds(owner3, "cake"), seconds(20));
     }
@@ -88,11 +88,11 @@ class WhatClientsSeeTest {
         story.killFor(owner2, seconds(10));
         story.killFor(owner3, seconds(20));
         story.waitFor(seconds(5));
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, mode))).isRejected();
+        assertThat(story.tryPut(owner1, LUNCH, "fish", w(2, mode))).isRejected();
         assertThat(story.get(owner1, LUNCH, r(2, mode))).isUnavailable();
         assertThat(story.get(owner1, LUNCH, r(1))).hasValues("soup");
         story.waitFor(seconds(8));
-        assertThat(story.put(owner1, LUNCH, "cake", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "cake", w(2, mode));
         story.waitUntil(() -> holds(owner3, "cake"), seconds(20));
     }
 
@@ -103,12 +103,12 @@ class WhatClientsSeeTest {
         story.put(owner1, LUNCH, "soup", w(2, STRICT));
         story.kill(owner1);
         story.waitFor(seconds(5));
-        assertThat(story.put(fallback1, LUNCH, "fish", w(2, STRICT))).isWritten();
+        story.put(fallback1, LUNCH, "fish", w(2, STRICT));
         story.kill(owner2);
         story.waitFor(seconds(5));
-        assertThat(story.put(fallback1, LUNCH, "cake", w(2, STRICT))).isRejected();
+        assertThat(story.tryPut(fallback1, LUNCH, "cake", w(2, STRICT))).isRejected();
         assertThat(story.get(fallback1, LUNCH, r(2, STRICT))).isUnavailable();
-        assertThat(story.put(fallback1, LUNCH, "cake", w(2))).isWritten();
+        story.put(fallback1, LUNCH, "cake", w(2));
         assertThat(story.get(fallback2, LUNCH, r(2))).hasValues("cake");
     }
 
@@ -125,7 +125,7 @@ class WhatClientsSeeTest {
         for (int owner : List.of(owner1, owner2, owner3)) {
             assertThat(story.get(owner, LUNCH, r(2, mode))).hasValues("soup");
         }
-        assertThat(story.put(owner3, LUNCH, "fish", w(2, mode))).isWritten();
+        story.put(owner3, LUNCH, "fish", w(2, mode));
     }
 
     @Test
@@ -148,12 +148,14 @@ class WhatClientsSeeTest {
         story.put(owner1, LUNCH, "soup", w(2, mode));
         story.fillDisk(owner1);
         for (int i = 0; i < 80; i++) { // until what was set aside for this is used up
-            assertThat(story.put(owner1, LUNCH, "fish " + i, w(2, mode))).isWritten();
+            story.put(owner1, LUNCH, "fish " + i, w(2, mode));
         }
         assertThat(holds(owner1, "fish 79")).isFalse();
         story.fillDisk(owner2);
         story.waitUntil(
-                () -> story.put(owner2, LUNCH, "cake", w(2, mode)) instanceof WriteOutcome.DiskFull,
+                () ->
+                        story.tryPut(owner2, LUNCH, "cake", w(2, mode))
+                                instanceof WriteOutcome.DiskFull,
                 seconds(20));
         // The third replica may hold the cake, which a strict read would have to store on another.
         ReadOutcome read = story.get(owner1, LUNCH, r(2, mode));
@@ -163,7 +165,7 @@ class WhatClientsSeeTest {
         story.freeDisk(owner1);
         story.freeDisk(owner2);
         story.waitFor(seconds(5));
-        assertThat(story.put(owner1, LUNCH, "pie", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "pie", w(2, mode));
         story.waitUntil(() -> holds(owner1, "pie"), seconds(20));
     }
 
@@ -176,10 +178,10 @@ class WhatClientsSeeTest {
         story.waitFor(millis(100));
         story.killFor(owner1, seconds(3));
         story.loseDisk(owner1);
-        assertThat(story.put(owner2, LUNCH, "fish", w(2, mode))).isWritten();
+        story.put(owner2, LUNCH, "fish", w(2, mode));
         story.waitUntil(() -> story.isUp(owner1), seconds(9));
         assertThat(story.get(owner1, LUNCH, r(2, mode))).hasValues("fish");
-        assertThat(story.put(owner1, LUNCH, "cake", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "cake", w(2, mode));
         story.waitUntil(() -> holds(owner1, "cake"), seconds(20));
     }
 
@@ -191,12 +193,12 @@ class WhatClientsSeeTest {
         story.put(owner1, LUNCH, "soup", w(2, mode));
         story.moveClock(owner1, hours(1));
         story.waitFor(seconds(2));
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, mode))).isRejected();
+        assertThat(story.tryPut(owner1, LUNCH, "fish", w(2, mode))).isRejected();
         assertThat(story.get(owner1, LUNCH, r(2, mode))).hasValues("soup");
-        assertThat(story.put(owner2, LUNCH, "cake", w(2, mode))).isWritten();
+        story.put(owner2, LUNCH, "cake", w(2, mode));
         story.moveClock(owner1, -hours(1));
         story.waitFor(seconds(2));
-        assertThat(story.put(owner1, LUNCH, "pie", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "pie", w(2, mode));
         assertThat(story.get(owner3, LUNCH, r(2, mode))).hasValues("pie");
     }
 
@@ -207,8 +209,8 @@ class WhatClientsSeeTest {
         start(3);
         story.moveClock(owner1, -hours(1));
         story.waitFor(seconds(2));
-        assertThat(story.put(owner2, LUNCH, "soup", w(2, mode))).isWritten();
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, mode))).isWritten();
+        story.put(owner2, LUNCH, "soup", w(2, mode));
+        story.put(owner1, LUNCH, "fish", w(2, mode));
         assertThat(story.get(owner3, LUNCH, r(2, mode))).hasValues("fish");
     }
 
@@ -222,13 +224,13 @@ class WhatClientsSeeTest {
         story.moveClock(fallback1, second);
         story.waitFor(seconds(2));
         story.put(owner1, LUNCH, "fish", w(2));
-        assertThat(story.put(fallback1, LUNCH, "cake", w(2))).isWritten();
+        story.put(fallback1, LUNCH, "cake", w(2));
         assertThat(story.get(owner2, LUNCH, r(2))).hasValues("fish");
         story.waitFor(millis(500));
-        assertThat(story.put(fallback1, LUNCH, "pie", w(2))).isWritten();
+        story.put(fallback1, LUNCH, "pie", w(2));
         assertThat(story.get(owner2, LUNCH, r(2))).hasValues("pie");
-        assertThat(story.put(owner1, LUNCH, "soup", w(2, STRICT))).isWritten();
-        assertThat(story.put(fallback1, LUNCH, "rice", w(2, STRICT))).isWritten();
+        story.put(owner1, LUNCH, "soup", w(2, STRICT));
+        story.put(fallback1, LUNCH, "rice", w(2, STRICT));
         assertThat(story.get(owner2, LUNCH, r(2, STRICT))).hasValues("rice");
     }
 
@@ -241,7 +243,7 @@ class WhatClientsSeeTest {
         story.waitFor(millis(100));
         story.killFor(owner3, HINT_LIFE + seconds(3));
         story.waitFor(millis(100));
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, "fish", w(2, mode));
         story.waitUntil(() -> story.isUp(owner3), seconds(15));
         assertThat(story.node(owner1).hints().status().count()).isZero();
         assertThat(holds(owner3, "soup")).isTrue();
@@ -276,8 +278,8 @@ class WhatClientsSeeTest {
         story.waitFor(millis(100));
         story.cut(List.of(owner1), List.of(owner2, owner3));
         story.waitFor(seconds(5));
-        assertThat(story.put(owner1, LUNCH, "cake", w(2, mode))).isRejected();
-        assertThat(story.put(owner2, LUNCH, "fish", w(2, mode))).isWritten();
+        assertThat(story.tryPut(owner1, LUNCH, "cake", w(2, mode))).isRejected();
+        story.put(owner2, LUNCH, "fish", w(2, mode));
         assertThat(story.get(owner1, LUNCH, r(2, mode))).isUnavailable();
         assertThat(story.get(owner1, LUNCH, r(1))).hasValues("soup");
         assertThat(story.get(owner3, LUNCH, r(2, mode))).hasValues("fish");
@@ -292,7 +294,7 @@ class WhatClientsSeeTest {
         start(3);
         story.cut(owner1, owner2);
         story.cut(owner1, owner3);
-        assertThat(story.put(owner1, LUNCH, "soup", w(2))).isIndeterminate();
+        assertThat(story.tryPut(owner1, LUNCH, "soup", w(2))).isIndeterminate();
         story.reconnect(List.of(owner1), List.of(owner2, owner3));
         story.waitFor(seconds(5));
         story.waitUntil(() -> holds(owner3, "soup"), seconds(20));
@@ -308,8 +310,8 @@ class WhatClientsSeeTest {
         story.cut(List.of(owner1, owner2), List.of(owner3, fallback1));
         story.waitFor(seconds(5));
         assertThat(story.get(owner3, LUNCH, r(2))).hasValues("soup");
-        assertThat(story.put(owner1, LUNCH, "fish", w(2))).isWritten();
-        assertThat(story.put(fallback1, LUNCH, "cake", w(2))).isWritten();
+        story.put(owner1, LUNCH, "fish", w(2));
+        story.put(fallback1, LUNCH, "cake", w(2));
         assertThat(story.get(owner2, LUNCH, r(2))).hasValues("fish");
         assertThat(story.get(owner3, LUNCH, r(2))).hasValues("cake");
         story.reconnect(List.of(owner1, owner2), List.of(owner3, fallback1));
@@ -326,8 +328,8 @@ class WhatClientsSeeTest {
         Key cart = cart("ann");
         story.cut(List.of(owner1, owner2), List.of(owner3, fallback1));
         story.waitFor(seconds(5));
-        assertThat(story.put(owner1, cart, "milk", w(2))).isWritten();
-        assertThat(story.put(fallback1, cart, "bread", w(2))).isWritten();
+        story.put(owner1, cart, "milk", w(2));
+        story.put(fallback1, cart, "bread", w(2));
         story.reconnect(List.of(owner1, owner2), List.of(owner3, fallback1));
         story.waitFor(seconds(5));
         assertThat(story.get(owner2, cart, r(2)))
@@ -352,9 +354,9 @@ class WhatClientsSeeTest {
         story.put(owner1, LUNCH, "soup", w(2, STRICT));
         story.cut(List.of(owner1, owner2), List.of(owner3, fallback1));
         story.waitFor(seconds(5));
-        assertThat(story.put(owner1, LUNCH, "fish", w(2, STRICT))).isWritten();
+        story.put(owner1, LUNCH, "fish", w(2, STRICT));
         assertThat(story.get(owner2, LUNCH, r(2, STRICT))).hasValues("fish");
-        assertThat(story.put(fallback1, LUNCH, "cake", w(2, STRICT))).isRejected();
+        assertThat(story.tryPut(fallback1, LUNCH, "cake", w(2, STRICT))).isRejected();
         assertThat(story.get(owner3, LUNCH, r(2, STRICT))).isUnavailable();
         story.reconnect(List.of(owner1, owner2), List.of(owner3, fallback1));
         story.waitFor(seconds(5));
@@ -375,7 +377,7 @@ class WhatClientsSeeTest {
 
     private long millisOfWrite(String value, QuorumMode mode) {
         long before = story.now();
-        assertThat(story.put(owner1, LUNCH, value, w(2, mode))).isWritten();
+        story.put(owner1, LUNCH, value, w(2, mode));
         return story.now() - before;
     }
 }

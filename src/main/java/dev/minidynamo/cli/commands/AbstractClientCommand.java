@@ -153,9 +153,12 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /** Warns if a write that the client has given up may still win. */
-    final void warnOfOpenWrites(KeyClient nodes) {
+    final void printWarningsOf(KeyClient nodes) {
         if (!nodes.warning().isEmpty()) {
             printError(nodes.warning());
+        }
+        if (!nodes.gaps().warning().isEmpty()) {
+            printError(nodes.gaps().warning());
         }
     }
 

@@ -42,7 +42,7 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         try {
             return nodes.send(line, mode.addTo(query));
         } finally {
-            warnOfOpenWrites(nodes);
+            printWarningsOf(nodes);
         }
     }
 

@@ -124,7 +124,7 @@ public final class BenchCommand extends AbstractClientCommand {
                                     keys -> progress.keys(keys, "deleted"))
                             .deleted();
         } finally {
-            warnOfOpenWrites(nodes);
+            printWarningsOf(nodes);
         }
         json(Map.of("removed", removed));
         printLine("keys deleted: " + removed + ".");

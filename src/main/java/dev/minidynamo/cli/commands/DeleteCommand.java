@@ -120,7 +120,7 @@ public final class DeleteCommand extends AbstractKeyCommand {
             printLine("keys deleted: " + result.deleted() + ".");
             return OK;
         } finally {
-            warnOfOpenWrites(nodes);
+            printWarningsOf(nodes);
         }
     }
 

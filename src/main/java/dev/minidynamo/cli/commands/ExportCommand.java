@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.server.config.CommandException;
@@ -84,8 +85,11 @@ public final class ExportCommand extends AbstractClientCommand {
                                 : ExportOutput.ofStandardOutput();
                 ProgressLine progress = new ProgressLine(showsProgress)) {
             if (folders.isEmpty()) {
-                new KeyExport(client.patientClient(), mode.addTo(KeyQuery.NONE))
+                KeyClient nodes = client.patientClient();
+                new KeyExport(nodes, mode.addTo(KeyQuery.NONE))
                         .run(AbstractKeyCommand.utf8(prefix), line -> write(line, out, progress));
+                progress.clear();
+                printWarningsOf(nodes);
             } else {
                 exportFolders(out, progress, toFile);
             }

@@ -281,7 +281,7 @@ public final class ImportCommand extends AbstractClientCommand {
             counts = storing.run(opened.entries(chosen, maxValueBytes));
         } finally {
             progress.clear();
-            warnOfOpenWrites(nodes);
+            printWarningsOf(nodes);
         }
         chosen.warnings().forEach(this::printError);
         long skipped = counts.expired() + counts.alreadyThere() + (missing ? counts.repeated() : 0);

@@ -8,6 +8,8 @@ import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.store.NodeEventLog;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
 
@@ -17,6 +19,7 @@ import picocli.CommandLine.Command;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,6 +46,7 @@ public final class StatusCommand extends AbstractRingCommand {
 
     private boolean unauthorized;
     private final Map<NodeId, Double> ownership = new HashMap<>();
+    private final Map<NodeId, Member> members = new HashMap<>();
 
     /** The URLs that gave no answer. Each further request would wait for its timeout again. */
     private final Set<String> silent = new HashSet<>();
@@ -85,6 +89,7 @@ public final class StatusCommand extends AbstractRingCommand {
         String difference = BuildVersion.difference(versions);
         json(new Result(rows, difference != null));
         printTable(rows);
+        processesToStop(reports.values()).forEach(this::printEscaped);
         if (difference != null) {
             printEscaped("The versions differ: " + difference + ".");
         }
@@ -120,6 +125,7 @@ public final class StatusCommand extends AbstractRingCommand {
                 for (RingReport.Node node : ring.nodes()) {
                     Member member = node.member();
                     ownership.put(member.id(), node.ownership());
+                    members.put(member.id(), member);
                     String listed = CommandClient.withSchemeOf(url, member.address());
                     nodes.put(reachableUrl(client, member.id(), listed), member.id().value());
                 }
@@ -171,6 +177,25 @@ public final class StatusCommand extends AbstractRingCommand {
                         .map(node -> node.id().value())
                         .filter(silentIds::contains)
                         .toList();
+    }
+
+    /** Says which process to stop if two run as one member. A replaced machine knows best. */
+    private List<String> processesToStop(Collection<NodeReport> reports) {
+        List<String> ofReplaced =
+                reports.stream()
+                        .flatMap(report -> report.problems().stream())
+                        .filter(problem -> problem.subject().equals(NodeProblem.ADDRESS))
+                        .map(NodeProblem::text)
+                        .toList();
+        if (!ofReplaced.isEmpty()) {
+            return ofReplaced;
+        }
+        return reports.stream()
+                .flatMap(report -> report.peers().peers().stream())
+                .filter(peer -> peer.runsTwice() && members.containsKey(peer.id()))
+                .map(peer -> NodeEventLog.runsTwice(Objects.requireNonNull(members.get(peer.id()))))
+                .distinct()
+                .toList();
     }
 
     private static Map<String, @Nullable Object> row(

@@ -190,6 +190,7 @@ final class BatchSender {
             BatchResponse response = AnswerReader.batch(answer.http().bytes());
             List<BatchResponse.Result> lines = response == null ? null : response.results();
             Integer invalidLine = response == null ? null : response.line();
+            client.gaps().addUnheard(response == null ? null : response.unheard());
             if (answer.status() == 405) {
                 support = Support.SINGLE_REQUESTS;
             } else if (lines != null && lines.size() == open.size()) {

@@ -41,8 +41,8 @@ public final class KeyDeletion {
     private long kept;
 
     public KeyDeletion(KeyClient client, KeyQuery query) {
-        this.lister = new KeyLister(client, query.w(null));
-        this.sender = new BatchSender(client, query);
+        this.lister = new KeyLister(client, query.w(null).complete());
+        this.sender = new BatchSender(client, query.complete());
     }
 
     /** Counts the keys, and passes each page of them to {@code pages}. */

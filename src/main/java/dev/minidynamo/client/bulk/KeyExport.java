@@ -12,7 +12,10 @@ import dev.minidynamo.store.model.Key;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One export, by the command or the dashboard: all keys with a prefix, and their values. */
+/**
+ * One export, by the command or the dashboard: all keys with a prefix, and their values. It has
+ * every acknowledged write, unless {@link KeyClient#gaps} says otherwise (P16).
+ */
 public final class KeyExport {
 
     /** Ends an export that has failed. It is not JSON, so no reader takes the file for complete. */
@@ -38,7 +41,7 @@ public final class KeyExport {
                     }
                 };
         try (OrderedExecutor<KeyLine> reads = new OrderedExecutor<>(client.runtime(), unlessGone)) {
-            new KeyLister(client, query.withValues())
+            new KeyLister(client, query.withValues().complete())
                     .forEachPage(
                             prefix,
                             page -> {

@@ -92,7 +92,7 @@ public final class KeyImport {
     public KeyImport(
             KeyClient client, KeyQuery query, boolean onlyMissing, Consumer<Counts> progress) {
         this.client = client;
-        this.sender = new BatchSender(client, query);
+        this.sender = new BatchSender(client, onlyMissing ? query.complete() : query);
         this.onlyMissing = onlyMissing;
         this.progress = progress;
         this.repeated = new RepeatedKeys(onlyMissing);

@@ -51,7 +51,7 @@ public final class KeyLister {
                                 ? client.runtime().start(() -> page(prefix, cursor, limit))
                                 : null;
                 consumer.accept(page.keys());
-                page = new KeyPage(List.of(), null); // frees the values
+                page = new KeyPage(List.of(), null, null); // frees the values
                 page = next == null ? page(prefix, cursor, limit) : OrderedExecutor.resultOf(next);
             }
             consumer.accept(page.keys());
@@ -74,6 +74,7 @@ public final class KeyLister {
         if (page == null) {
             throw answer.notANode();
         }
+        client.gaps().addUnheard(page.unheard());
         return page;
     }
 }

@@ -113,13 +113,13 @@ public class KeysService {
     }
 
     /** Passes the lines of an export to {@code output}; see {@link KeyExport}. */
-    public void export(EncodedKey prefix, Consumer<KeyLine> output) {
+    public void export(KeyClient client, EncodedKey prefix, Consumer<KeyLine> output) {
         if (!exports.tryAcquire()) {
             throw new KeysException(
                     MAX_EXPORTS + " exports were running. Try again when one has ended.");
         }
         try {
-            new KeyExport(patientClient(), KeyQuery.NONE).run(prefix.bytes(), output);
+            new KeyExport(client, KeyQuery.NONE).run(prefix.bytes(), output);
         } catch (ClientException failure) {
             throw explain(failure);
         } finally {

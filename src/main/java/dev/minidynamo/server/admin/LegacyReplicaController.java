@@ -156,7 +156,7 @@ public final class LegacyReplicaController {
                         instanceof Reply.Inspected(Reply.PageEntry own, boolean tombstone, _)
                 && own != null
                 && !tombstone
-                && own.deadSinceMillis() > System.currentTimeMillis()) {
+                && own.deadSinceMillis() > ringView.clusterMillis()) {
             Version version = own.version();
             entries.add(
                     new Entry(

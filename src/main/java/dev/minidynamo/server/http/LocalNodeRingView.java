@@ -8,6 +8,8 @@ import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The node that serves the API, and its ring. */
@@ -18,6 +20,8 @@ public final class LocalNodeRingView {
     private final Supplier<Set<NodeId>> mismatchedPeers;
     private final Supplier<ClusterConfig> sloppyConfig;
     private final Supplier<ContextCodec> contextCodec;
+    private final LongSupplier clusterMillis;
+    private final BooleanSupplier bypassed;
 
     /**
      * @param mismatchedPeers the peers that refuse this node's requests, because their ring has
@@ -25,18 +29,25 @@ public final class LocalNodeRingView {
      * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before
      *     the ring does
      * @param contextCodec the codec for contexts that every member can read
+     * @param clusterMillis the majority's time
+     * @param bypassed whether the other members send their requests for this node to another
+     *     address
      */
     public LocalNodeRingView(
             NodeId self,
             Ring ring,
             Supplier<Set<NodeId>> mismatchedPeers,
             Supplier<ClusterConfig> sloppyConfig,
-            Supplier<ContextCodec> contextCodec) {
+            Supplier<ContextCodec> contextCodec,
+            LongSupplier clusterMillis,
+            BooleanSupplier bypassed) {
         this.self = self;
         this.ring = ring;
         this.mismatchedPeers = mismatchedPeers;
         this.sloppyConfig = sloppyConfig;
         this.contextCodec = contextCodec;
+        this.clusterMillis = clusterMillis;
+        this.bypassed = bypassed;
     }
 
     public NodeId self() {
@@ -50,6 +61,11 @@ public final class LocalNodeRingView {
     /** Returns the codec for contexts that every member can read; only on the event loop. */
     public ContextCodec contextCodec() {
         return contextCodec.get();
+    }
+
+    /** Returns the majority's time, by which values expire (P8). */
+    public long clusterMillis() {
+        return clusterMillis.getAsLong();
     }
 
     public ClusterConfig config() {
@@ -71,13 +87,15 @@ public final class LocalNodeRingView {
     }
 
     /**
-     * Whether the cluster has accepted this node as a member. If not, the node serves no keys. As
-     * long as only {@code nodes.json} defines the members, this node also counts as not accepted if
-     * at least half of them refuse its requests, because their {@code nodes.json} differs.
+     * Whether the cluster has accepted this node as a member. If not, the node serves no keys. A
+     * machine that was replaced at another address is not accepted. As long as only {@code
+     * nodes.json} defines the members, this node also counts as not accepted if at least half of
+     * them refuse its requests, because their {@code nodes.json} differs.
      */
     public boolean isAccepted() {
         Membership members = ring.members();
         return members.contains(self)
+                && !bypassed.getAsBoolean()
                 && (members.epoch() >= 0
                         || mismatchedPeers.get().size() * 2 < members.config().nodes().size());
     }

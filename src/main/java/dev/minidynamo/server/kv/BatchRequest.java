@@ -16,7 +16,6 @@ import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.store.ring.Ring;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,7 +32,7 @@ import java.util.List;
  */
 record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> lineOfOperation) {
 
-    static final List<String> PARAMETERS = List.of("r", "w", "mode", "timeout");
+    static final List<String> PARAMETERS = List.of("r", "w", "mode", "timeout", "complete");
 
     /** Checks the query and the headers on the event loop, and returns the parser for the body. */
     static Parser parser(RawRequest request, LocalNodeRingView ringView, ApiOptions api) {
@@ -44,23 +43,28 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
         long timeoutMillis = query.timeoutMillis(api);
         long deadlineMillis = KeyRequest.deadlineMillis(request.headers());
         return new Parser(
-                ringView.ring(),
+                ringView,
                 api.limits().maxValueBytes(),
                 new OperationOptions(query.r(config), mode, timeoutMillis)
+                        .withComplete(query.flag("complete", false))
                         .withDeadline(deadlineMillis),
                 new OperationOptions(query.w(config), mode, timeoutMillis)
                         .withDeadline(deadlineMillis));
     }
 
     record Parser(
-            Ring ring, int maxValueBytes, OperationOptions ofReads, OperationOptions ofWrites) {
+            LocalNodeRingView ringView,
+            int maxValueBytes,
+            OperationOptions ofReads,
+            OperationOptions ofWrites) {
 
         /** Parses a body; throws a {@link ProblemException} that names the first invalid line. */
         BatchRequest parse(byte[] bytes) {
-            KeySource body = JsonLineReader.ofBatch(new ByteArrayInputStream(bytes));
+            long nowMillis = ringView.clusterMillis();
+            KeySource body = JsonLineReader.ofBatch(new ByteArrayInputStream(bytes), nowMillis);
             BatchRequest batch =
                     new BatchRequest(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-            long nowMillis = System.currentTimeMillis();
+
             try {
                 for (KeyLine line = body.next(); line != null; line = body.next()) {
                     add(line.aliveAt(nowMillis), batch);
@@ -88,7 +92,7 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
 
         private void add(KeyLine line, BatchRequest batch) {
             Key key = Key.of(line.key());
-            if (line.values().size() > 1 && !ring.keepsSiblings(key)) {
+            if (line.values().size() > 1 && !ringView.ring().keepsSiblings(key)) {
                 throw ProblemException.badRequest(
                         "only a key with a prefix in siblings of nodes.json keeps several values");
             }
@@ -107,7 +111,7 @@ record BatchRequest(List<Key> keys, List<BatchLine> operations, List<Integer> li
         private BatchLine operation(Key key, KeyLine request) {
             Siblings context = SiblingResponses.contextOf(request.context(), key);
             boolean deletes = request.action() == KeyLine.Action.DELETE;
-            KeyRequest.checkContext(context, deletes, ring.keepsSiblings(key));
+            KeyRequest.checkContext(context, deletes, ringView.ring().keepsSiblings(key));
             OperationOptions write = context == null ? ofWrites : ofWrites.withContext(context);
             return switch (request.action()) {
                 case GET -> new BatchLine.Read(key, ofReads);

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -51,6 +53,8 @@ final class BatchResults implements BatchListener {
     private final Supplier<ContextCodec> contextCodec;
     private final Consumer<BatchResults> done;
     private final Line[] lines;
+    private final Set<String> unheard = new TreeSet<>();
+    private boolean anyComplete;
     private boolean mayHaveStored;
 
     BatchResults(
@@ -100,6 +104,11 @@ final class BatchResults implements BatchListener {
                     case ReadOutcome.NotFound(Siblings replaced, _) -> replaced;
                     default -> null;
                 };
+        if (request.operations().get(index).options().complete()
+                && !(outcome instanceof ReadOutcome.Unavailable)) {
+            anyComplete = true;
+            outcome.unheard().forEach(node -> unheard.add(node.value()));
+        }
         List<Cell.Live> values = outcome.values();
         record(
                 index,
@@ -159,7 +168,10 @@ final class BatchResults implements BatchListener {
                 IntStream.range(0, lines.length).mapToObj(this::json).toList();
         int[] failed = IntStream.range(0, lines.length).filter(i -> lines[i].failed()).toArray();
         if (failed.length == 0) {
-            return new BufferedResponse(200).json(new BatchResponse(results, null));
+            return new BufferedResponse(200)
+                    .json(
+                            new BatchResponse(
+                                    results, null, anyComplete ? List.copyOf(unheard) : null));
         }
         String detail =
                 "%d of %d lines have failed or were not attempted; the first is result %d: %s"
@@ -172,10 +184,11 @@ final class BatchResults implements BatchListener {
         boolean full = IntStream.of(failed).anyMatch(i -> lines[i].status == 507);
         RequestOutcome outcome =
                 mayHaveStored ? RequestOutcome.INDETERMINATE : RequestOutcome.REJECTED;
-        return (full ? new ProblemException(507, detail) : ProblemException.retryLater(detail))
-                .with("outcome", outcome.word())
-                .with("results", results)
-                .toResponse();
+        ProblemException problem =
+                (full ? new ProblemException(507, detail) : ProblemException.retryLater(detail))
+                        .with("outcome", outcome.word())
+                        .with("results", results);
+        return (anyComplete ? problem.with("unheard", List.copyOf(unheard)) : problem).toResponse();
     }
 
     private BatchResponse.Result json(int index) {

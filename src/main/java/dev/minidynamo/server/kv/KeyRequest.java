@@ -104,7 +104,7 @@ public record KeyRequest(
                 query.flag("explain", false),
                 kind == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 TimeUnit.SECONDS.toMillis(ttlSeconds),
-                expiresAtMillis(query),
+                expiresAtMillis(query, ringView),
                 headers,
                 request.body());
     }
@@ -145,14 +145,14 @@ public record KeyRequest(
         return new ValueToWrite(body, contentType, ttlMillis, expiresAtMillis);
     }
 
-    private static long expiresAtMillis(QueryParameters query) {
+    private static long expiresAtMillis(QueryParameters query, LocalNodeRingView ringView) {
         if (query.bytes("expires") == null) {
             return Cell.NEVER;
         }
         if (query.bytes("ttl") != null) {
             throw ProblemException.badRequest("ttl and expires exclude each other");
         }
-        long now = System.currentTimeMillis();
+        long now = ringView.clusterMillis();
         return query.number(
                 "expires",
                 now,

@@ -13,6 +13,7 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.ListKeys;
 
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,18 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
 
     static final List<String> PARAMETERS =
             List.of(
-                    "prefix", "start", "end", "reverse", "limit", "cursor", "values", "r", "mode",
-                    "timeout", "repair");
+                    "prefix",
+                    "start",
+                    "end",
+                    "reverse",
+                    "limit",
+                    "cursor",
+                    "values",
+                    "r",
+                    "mode",
+                    "timeout",
+                    "repair",
+                    "complete");
 
     /** Whether a request lists keys, rather than reading one. */
     static boolean matches(RawRequest request) {
@@ -57,11 +68,12 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
                         .following(cursor(query.text("cursor"), prefix, reverse)),
                 query.flag("values", false),
                 new OperationOptions(
-                        query.r(ringView.config(mode)),
-                        mode,
-                        query.timeoutMillis(options),
-                        /* context= */ null,
-                        query.flag("repair", true)));
+                                query.r(ringView.config(mode)),
+                                mode,
+                                query.timeoutMillis(options),
+                                /* context= */ null,
+                                query.flag("repair", true))
+                        .withComplete(query.flag("complete", false)));
     }
 
     /** Returns a parameter that limits the keys; empty if it is missing. */
@@ -109,7 +121,8 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
                 IntStream.range(0, listed.entries().size())
                         .mapToObj(i -> entry(listed, i))
                         .toList(),
-                next == null ? null : ListCursor.encode(next.bytes(), page.reverse()));
+                next == null ? null : ListCursor.encode(next.bytes(), page.reverse()),
+                options.complete() ? listed.unheard().stream().map(NodeId::value).toList() : null);
     }
 
     private static KeyPage.Entry entry(ListOutcome.Page page, int index) {

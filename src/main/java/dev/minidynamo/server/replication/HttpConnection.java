@@ -35,9 +35,13 @@ import javax.net.ssl.SSLSocket;
  */
 public final class HttpConnection implements AutoCloseable {
 
-    /** An answer, with its {@link HorizonHeader} and {@link DeadEntryCostHeader} if it has them. */
+    /** An answer, with the parts of a {@link BatchHeader} that travel as headers of HTTP. */
     public record Response(
-            int status, byte[] body, @Nullable String horizon, @Nullable String deadEntryCost) {}
+            int status,
+            byte[] body,
+            @Nullable String horizon,
+            @Nullable String deadEntryCost,
+            boolean full) {}
 
     /** Shorter than an operation, so that a fallback can still be asked. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -150,7 +154,8 @@ public final class HttpConnection implements AutoCloseable {
                         : line(HorizonHeader.NAME, HorizonHeader.format(horizon))
                                 + line(
                                         DeadEntryCostHeader.NAME,
-                                        DeadEntryCostHeader.format(header.deadEntryCost()));
+                                        DeadEntryCostHeader.format(header.deadEntryCost()))
+                                + (header.full() ? line(HttpTransport.FULL_HEADER, "true") : "");
         byte[] rest =
                 (lines + "Content-Length: " + body.length + "\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII);
@@ -186,7 +191,11 @@ public final class HttpConnection implements AutoCloseable {
         } while (reader.status < 200 || !reader.complete);
         reusable = reader.keepAlive && !read.hasRemaining();
         return new Response(
-                reader.status, reader.bodyBytes(), reader.horizon, reader.deadEntryCost);
+                reader.status,
+                reader.bodyBytes(),
+                reader.horizon,
+                reader.deadEntryCost,
+                reader.full);
     }
 
     private static String line(String name, String value) {
@@ -204,6 +213,7 @@ public final class HttpConnection implements AutoCloseable {
         private boolean complete = true;
         private @Nullable String horizon;
         private @Nullable String deadEntryCost;
+        private boolean full;
         private @Nullable String problem;
 
         void begin() {
@@ -212,6 +222,7 @@ public final class HttpConnection implements AutoCloseable {
             length = 0;
             horizon = null;
             deadEntryCost = null;
+            full = false;
             complete = false;
         }
 
@@ -232,6 +243,8 @@ public final class HttpConnection implements AutoCloseable {
                 horizon = field.getValue();
             } else if (field.is(DeadEntryCostHeader.NAME)) {
                 deadEntryCost = field.getValue();
+            } else if (field.is(HttpTransport.FULL_HEADER)) {
+                full = field.contains("true");
             }
         }
 

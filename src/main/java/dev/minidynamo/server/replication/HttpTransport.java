@@ -40,6 +40,11 @@ public final class HttpTransport implements Transport, AutoCloseable {
     /** The HTTP header with a random name of the process that sends a batch. */
     public static final String PROCESS_HEADER = "Dynamo-Process";
 
+    /**
+     * The HTTP header with the value {@code true} if the sender of a batch or an answer is full.
+     */
+    static final String FULL_HEADER = "Dynamo-Full";
+
     /** The precision of timeouts. One check of all requests costs less than a timer for each. */
     private static final long TIMEOUT_CHECK_MILLIS = 10;
 
@@ -63,7 +68,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
             }
             return switch (request) {
                 case Request.Write _ -> writes;
-                case Request.ListKeys _ -> lists;
+                case Request.ListKeys _, Request.ListInTransit _ -> lists;
                 default -> reads;
             };
         }
@@ -90,6 +95,23 @@ public final class HttpTransport implements Transport, AutoCloseable {
         updatePeers(config);
     }
 
+    /** Connects to a member at its new address from now on. */
+    public void move(ClusterConfig.Member member) {
+        Queues former = peers.get(member.id());
+        if (former != null && context != null) {
+            former.all().forEach(PeerQueue::close);
+            peers.put(member.id(), queuesTo(member, context));
+        }
+    }
+
+    private static Queues queuesTo(ClusterConfig.Member member, PeerQueue.Context shared) {
+        return new Queues(
+                new PeerQueue("writes", member, shared),
+                new PeerQueue("lists", member, shared),
+                new PeerQueue("reads", member, shared),
+                new PeerQueue("background", member, shared));
+    }
+
     /**
      * Creates the missing queues to the members of the cluster, and closes the queues to former
      * members.
@@ -108,14 +130,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
         });
         for (ClusterConfig.Member member : config.nodes()) {
             if (!member.id().equals(self)) {
-                peers.computeIfAbsent(
-                        member.id(),
-                        _ ->
-                                new Queues(
-                                        new PeerQueue("writes", member, shared),
-                                        new PeerQueue("lists", member, shared),
-                                        new PeerQueue("reads", member, shared),
-                                        new PeerQueue("background", member, shared)));
+                peers.computeIfAbsent(member.id(), _ -> queuesTo(member, shared));
             }
         }
     }

@@ -178,7 +178,8 @@ final class PeerConnection {
                     new BatchAnswer.Replies(
                             from.with(
                                     HorizonHeader.parse(response.horizon()),
-                                    DeadEntryCostHeader.parse(response.deadEntryCost())),
+                                    DeadEntryCostHeader.parse(response.deadEntryCost()),
+                                    response.full()),
                             replies);
         }
         return new Result.Answered(answer, sentBytes, response.body().length);

@@ -14,6 +14,7 @@ import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
 
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,8 @@ final class PeerQueue {
 
     private void flush() {
         flushScheduled = false;
-        while (inFlight.isEmpty()) {
+        // The requests of a closed queue time out.
+        while (inFlight.isEmpty() && !sender.isShutdown()) {
             List<PendingPeerRequest> requests = takeBatch();
             if (requests.isEmpty()) {
                 return;
@@ -181,10 +183,14 @@ final class PeerQueue {
 
     /**
      * Whether a request can be added to the batch. Requests about the ring are sent in batches of
-     * their own, because a peer whose ring differs from this node's accepts no other requests.
+     * their own, because a peer whose ring differs from this node's accepts no other requests. So
+     * are lists of cells in transit, because an older release refuses their whole batch.
      */
     private static boolean canShareBatch(PendingPeerRequest next, List<PendingPeerRequest> batch) {
-        return next.request.isAboutTheRing() == batch.getLast().request.isAboutTheRing();
+        Request last = batch.getLast().request;
+        return next.request.isAboutTheRing() == last.isAboutTheRing()
+                && (next.request instanceof Request.ListInTransit)
+                        == (last instanceof Request.ListInTransit);
     }
 
     private void post(BatchHeader header) {

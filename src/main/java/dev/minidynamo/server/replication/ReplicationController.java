@@ -108,12 +108,14 @@ public final class ReplicationController {
         Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
         DeadEntryCost cost =
                 DeadEntryCostHeader.parse(request.headers().get(DeadEntryCostHeader.NAME));
+        boolean full = request.headers().contains(HttpTransport.FULL_HEADER, "true");
         ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
             collector =
                     new ReplyCollector(
-                            new RequestBatch(batch.header().with(horizon, cost), batch.items()),
+                            new RequestBatch(
+                                    batch.header().with(horizon, cost, full), batch.items()),
                             process,
                             respond);
         } catch (MalformedMessageException e) {
@@ -230,6 +232,9 @@ public final class ReplicationController {
                 response.header(
                         DeadEntryCostHeader.NAME,
                         DeadEntryCostHeader.format(header.deadEntryCost()));
+                if (header.full()) {
+                    response.header(HttpTransport.FULL_HEADER, "true");
+                }
             }
             respond.accept(response);
         }

@@ -187,7 +187,11 @@ public class QuorumCoordinator implements SingleKeyOperations {
                         counters.countRead(
                                 options.mode(), outcome, runner.deadline().elapsedNanos());
                     }
-                    done.accept(outcome);
+                    if (options.complete() && !(outcome instanceof ReadOutcome.Unavailable)) {
+                        complete(key, outcome, options, done);
+                    } else {
+                        done.accept(outcome);
+                    }
                 };
         Get get =
                 new Get(
@@ -203,14 +207,39 @@ public class QuorumCoordinator implements SingleKeyOperations {
         get.start();
     }
 
+    /**
+     * Begins in the task in which the ordinary read has ended, so the key's tombstone stays (P7).
+     */
+    private void complete(
+            Key key, ReadOutcome ordinary, OperationOptions options, Consumer<ReadOutcome> done) {
+        RoundRunner runner = newRunner(options, SweepRound.PASSES * options.timeoutMillis());
+        CompleteGet get =
+                new CompleteGet(
+                        key,
+                        options,
+                        ordinary.newest(),
+                        ring,
+                        failureDetector,
+                        versionSource,
+                        runner,
+                        done);
+        Runnable start = () -> get.start(replicasOf(key, options));
+        runner.onRingChange(start);
+        start.run();
+    }
+
     private RoundRunner newRunner(OperationOptions options) {
+        return newRunner(options, options.timeoutMillis());
+    }
+
+    private RoundRunner newRunner(OperationOptions options, long timeoutMillis) {
         return new RoundRunner(
                 ring,
                 transport,
                 scheduler,
                 clock,
                 versionSource,
-                new RequestDeadline(clock, options.timeoutMillis(), limits.maxOperationMillis()),
+                new RequestDeadline(clock, timeoutMillis, limits.maxOperationMillis()),
                 bytesInFlight.newShare(),
                 options.tentative(),
                 counters,
@@ -225,6 +254,7 @@ public class QuorumCoordinator implements SingleKeyOperations {
                 options.mode(),
                 failureDetector::liveness,
                 node -> failureDetector.peer(node).possibleDataLosses(),
+                failureDetector::isFull,
                 limits.fallbackAfterMillis());
     }
 

@@ -36,6 +36,12 @@ import java.util.function.Predicate;
  *   <li>The fallback holds a hint, or another node has returned a value. A fallback without a hint
  *       does not know whether the key was written (P3).
  * </ul>
+ *
+ * <p>A full owner misses writes for as long as it is full, so it does not decide a sloppy read
+ * (P9). Its answer counts, but all fallbacks are asked too, as <i>witnesses</i> that do not count.
+ * Unless R owners with room have answered, the read waits for every node. Example: n1 and n2 are
+ * full, so n3 and a hint on n4 have acknowledged a write. If n1 and n2 decided, the key would be
+ * missing.
  */
 final class ReadRound extends RequestRound {
 
@@ -48,6 +54,9 @@ final class ReadRound extends RequestRound {
 
     /** The fallbacks that have not been chosen yet. */
     private final List<NodeId> fallbacks;
+
+    /** The fallbacks that are asked because an owner is full. */
+    private List<RoundParticipant> witnesses = List.of();
 
     /** The copy of the coordinator, once it has answered. */
     private @Nullable Cell localCopy;
@@ -126,6 +135,7 @@ final class ReadRound extends RequestRound {
     }
 
     private List<RoundAction> askRemaining(long nowNanos) {
+        addWitnessesIfOwnerIsFull();
         List<RoundAction> actions = new ArrayList<>();
         for (RoundParticipant node : participants) {
             if (node.answer == Kind.UNASKED && !isExpired()) {
@@ -155,6 +165,23 @@ final class ReadRound extends RequestRound {
         }
     }
 
+    private void addWitnessesIfOwnerIsFull() {
+        if (fallbacks.isEmpty() || !witnesses.isEmpty() || isClientAnswered()) {
+            return;
+        }
+        for (RoundParticipant node : participants) {
+            if (isFullOwner(node)) {
+                witnesses = replicas.allFallbacks(node.id, fallbacks);
+                break;
+            }
+        }
+        participants.addAll(witnesses);
+    }
+
+    private boolean isFullOwner(RoundParticipant node) {
+        return node.isOwner() && !node.hasFailed() && replicas.isFull(node.id);
+    }
+
     // ---- which answers count
 
     @Override
@@ -163,7 +190,8 @@ final class ReadRound extends RequestRound {
         int open = isOver() ? 0 : mayCount() - counted;
         VoteCount.State state =
                 new VoteCount(counted, open, newest == null ? neededIfMissing : needed).state();
-        return state == VoteCount.State.REACHED && !foundValue() && hintMayCome()
+        return state == VoteCount.State.REACHED
+                        && ((!foundValue() && hintMayCome()) || fullOwnerWouldDecide())
                 ? VoteCount.State.PENDING
                 : state;
     }
@@ -174,11 +202,13 @@ final class ReadRound extends RequestRound {
     }
 
     private boolean counts(RoundParticipant fallback) {
-        return fallbacksCount() && (fallback.cell != null || foundValue());
+        return fallbacksCount()
+                && !witnesses.contains(fallback)
+                && (fallback.cell != null || foundValue());
     }
 
     private int mayCount() {
-        return count(node -> !node.hasFailed());
+        return count(node -> !node.hasFailed() && !witnesses.contains(node));
     }
 
     private int count(Predicate<RoundParticipant> predicate) {
@@ -202,6 +232,14 @@ final class ReadRound extends RequestRound {
     private boolean hintMayCome() {
         return !isExpired()
                 && participants.stream().anyMatch(node -> node.isOpen() && !node.isOwner());
+    }
+
+    private boolean fullOwnerWouldDecide() {
+        return count(this::isFullOwner) > 0
+                && count(node -> node.isOwner() && node.hasReportedCopy() && !isFullOwner(node))
+                        < needed
+                && !isExpired()
+                && !isOver();
     }
 
     boolean awaitsReplies() {

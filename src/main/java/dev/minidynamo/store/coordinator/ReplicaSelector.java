@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -32,6 +33,7 @@ final class ReplicaSelector {
     private final QuorumMode mode;
     private final Function<NodeId, Liveness> liveness;
     private final ToLongFunction<NodeId> possibleDataLosses;
+    private final Predicate<NodeId> full;
     private final long fallbackAfterMillis;
 
     /** The value of {@link #possibleDataLosses} for each owner when the request began. */
@@ -45,7 +47,9 @@ final class ReplicaSelector {
             QuorumMode mode,
             Function<NodeId, Liveness> liveness,
             ToLongFunction<NodeId> possibleDataLosses,
+            Predicate<NodeId> full,
             long fallbackAfterMillis) {
+        this.full = full;
         this.self = self;
         this.preferenceList = ring.preferenceList(key);
         this.members = ring.members();
@@ -87,10 +91,19 @@ final class ReplicaSelector {
 
     /** Returns the owners as participants of a new round. Those that are down will not be asked. */
     List<RoundParticipant> participants() {
+        return asParticipants(owners());
+    }
+
+    /** Like {@link #participants}, but with all members of the ring. */
+    List<RoundParticipant> allMembers() {
+        return asParticipants(members.config().ids());
+    }
+
+    private List<RoundParticipant> asParticipants(List<NodeId> nodes) {
         List<RoundParticipant> participants = new ArrayList<>();
-        for (NodeId owner : owners()) {
-            RoundParticipant participant = new RoundParticipant(owner, owner);
-            participant.answer = isDown(owner) ? Kind.DOWN : Kind.UNASKED;
+        for (NodeId node : nodes) {
+            RoundParticipant participant = new RoundParticipant(node, node);
+            participant.answer = isDown(node) ? Kind.DOWN : Kind.UNASKED;
             participants.add(participant);
         }
         return participants;
@@ -134,9 +147,22 @@ final class ReplicaSelector {
         return fallbacks.isEmpty() ? null : new RoundParticipant(fallbacks.removeFirst(), owner);
     }
 
+    /** Returns those of some fallbacks that are not down, as nodes that stand in for one owner. */
+    List<RoundParticipant> allFallbacks(NodeId owner, List<NodeId> fallbacks) {
+        return fallbacks.stream()
+                .filter(node -> !isDown(node))
+                .map(node -> new RoundParticipant(node, owner))
+                .toList();
+    }
+
     /** Whether an owner may have lost data since the request began. */
     boolean mayHaveLostData(NodeId owner) {
         return possibleDataLosses.applyAsLong(owner) != lossesAtStart[owners().indexOf(owner)];
+    }
+
+    /** Whether a node has no room for writes, so that hints may hold them for an unlimited time. */
+    boolean isFull(NodeId node) {
+        return usesFallbacks() && full.test(node);
     }
 
     private boolean isDown(NodeId node) {

@@ -19,7 +19,7 @@ import java.util.List;
  * to do next, and says in {@link #state} whether it has its quorum. {@link RoundRunner} does the
  * rest.
  */
-abstract sealed class RequestRound permits ReadRound, WriteRound {
+abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
 
     /** The owners, followed by the fallbacks that have been chosen so far. */
     final List<RoundParticipant> participants;

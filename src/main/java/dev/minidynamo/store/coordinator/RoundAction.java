@@ -13,7 +13,12 @@ sealed interface RoundAction {
      * @param maxMillis the timeout, if it is to be shorter than that of the client's request
      */
     record Send(RoundParticipant to, Request request, @Nullable Long maxMillis)
-            implements RoundAction {}
+            implements RoundAction {
+
+        Send within(long millis) {
+            return new Send(to, request, millis);
+        }
+    }
 
     /** Calls {@link RequestRound#onTimer} after a delay; for 0, in the next task. */
     record SetTimer(long delayMillis) implements RoundAction {}

@@ -65,7 +65,7 @@ final class RoundParticipant {
     }
 
     /** Returns the action that sends a request to the node, and waits for its reply from now on. */
-    RoundAction prepareSend(Request request, long nowNanos) {
+    RoundAction.Send prepareSend(Request request, long nowNanos) {
         answer = Kind.PENDING;
         sentNanos = nowNanos;
         return new RoundAction.Send(this, request, null);

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -71,6 +72,10 @@ public class FailureDetector {
     private long tickNanos;
     private long stallEndNanos;
     private long ownStalls;
+    private BooleanSupplier isSelfFull = () -> false;
+
+    /** The majority's time minus the monotonic clock, at the last tick. */
+    private volatile long clusterAheadMillis;
 
     /** Creates a detector that watches the nodes of {@code ring}, which may include this node. */
     public FailureDetector(
@@ -87,6 +92,7 @@ public class FailureDetector {
         nonMemberState = new PeerState(self, tickNanos);
         nonMemberState.liveness = Liveness.DOWN;
         setMembers(ring);
+        clusterAheadMillis = clusterMillis() - clock.monotonicMillis();
     }
 
     /** Watches the nodes of this ring from now on, and no others. */
@@ -137,6 +143,15 @@ public class FailureDetector {
     /** Whether a node may answer reads, as its last message said; false before the first. */
     public boolean mayAnswer(NodeId node) {
         return peer(node).mayAnswer;
+    }
+
+    /** Whether a node refuses writes for lack of space, as its last message said. */
+    public boolean isFull(NodeId node) {
+        return node.equals(self) ? isSelfFull.getAsBoolean() : peer(node).full;
+    }
+
+    public void watchOwnSpace(BooleanSupplier isFull) {
+        isSelfFull = isFull;
     }
 
     public void setOwnMayAnswer(boolean mayAnswer) {
@@ -203,6 +218,19 @@ public class FailureDetector {
         return 2 * agreeing > count ? median : clocks[0];
     }
 
+    /** Returns {@link #clusterMillis} by the clocks of the last tick. Any thread may call it. */
+    public long recentClusterMillis() {
+        return clock.monotonicMillis() + clusterAheadMillis;
+    }
+
+    /** Whether {@link #clusterMillis} counts the earlier clock of a peer that no longer answers. */
+    public boolean estimatesSilentClocks() {
+        long now = clock.monotonicNanos();
+        return peers.values().stream()
+                .anyMatch(peer ->
+                        peer.liveness == Liveness.DOWN && peer.clock.known(now, CLOCK_KEPT_NANOS));
+    }
+
     /** Returns the fraction of the ring's clocks that are known, including this node's own. */
     public double knownClocks() {
         return (double) clocks(clock.wallMillis()).length / (peers.size() + 1);
@@ -243,6 +271,7 @@ public class FailureDetector {
     private void tick() {
         long now = now();
         tickNanos = now;
+        clusterAheadMillis = clusterMillis() - clock.monotonicMillis();
         for (PeerState peer : List.copyOf(peers.values())) {
             updateLiveness(peer, now);
             if (peer.pingDue(now)) {

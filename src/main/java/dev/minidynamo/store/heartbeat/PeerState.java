@@ -53,6 +53,7 @@ public final class PeerState {
     private String lastFailure = "";
 
     boolean mayAnswer;
+    boolean full;
     private long markTimestamp;
     private long ringFingerprint;
     private RecordCountWatermark watermark = RecordCountWatermark.NONE;
@@ -84,6 +85,7 @@ public final class PeerState {
                 header.timestamp() > markTimestamp ? watermark : RecordCountWatermark.NONE;
         markTimestamp = header.timestamp();
         ringFingerprint = header.ringFingerprint();
+        full = header.full();
         boolean answeredReads = mayAnswer;
         mayAnswer = !header.watermark().equals(RecordCountWatermark.NONE);
         if (answeredReads && (!mayAnswer || !header.watermark().covers(before))) {

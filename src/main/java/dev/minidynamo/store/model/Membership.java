@@ -106,6 +106,19 @@ public record Membership(
                 .toList();
     }
 
+    /** Returns this ring with the new address of a member; null if another member has it. */
+    public @Nullable Membership withAddressOf(ClusterConfig.Member moved) {
+        List<ClusterConfig.Member> nodes = new ArrayList<>();
+        for (ClusterConfig.Member member : config.nodes()) {
+            boolean same = member.id().equals(moved.id());
+            if (!same && member.sharesAddressWith(moved)) {
+                return null;
+            }
+            nodes.add(same ? member.at(moved) : member);
+        }
+        return new Membership(epoch, config.withNodes(nodes), leaving, ofFiles);
+    }
+
     public boolean contains(NodeId node) {
         return config.ids().contains(node);
     }

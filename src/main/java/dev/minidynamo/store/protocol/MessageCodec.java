@@ -42,9 +42,19 @@ final class MessageCodec {
             case Request.ChangeRing(var next, var part) -> out.u8(12).membership(next).choice(part);
             case Request.PrepareChange() -> out.u8(14);
             case Request.Update(var key, var change) -> out.u8(13).key(key).cell(change);
-            case Request.ListKeys(KeyRange(var start, var end), var reverse, var limit) ->
-                    out.u8(15).bytes16(start).optional(end, out::bytes16).flag(reverse).i32(limit);
+            case Request.ListKeys page -> writeListKeys(out.u8(15), page);
+            case Request.ListInTransit(var page) -> writeListKeys(out.u8(16), page);
         }
+    }
+
+    private static void writeListKeys(WireWriter out, Request.ListKeys page) {
+        out.bytes16(page.range().start()).optional(page.range().end(), out::bytes16);
+        out.flag(page.reverse()).i32(page.limit());
+    }
+
+    private static Request.ListKeys listKeys(WireReader in) {
+        return new Request.ListKeys(
+                new KeyRange(in.bytes16(), in.optional(in::bytes16)), in.flag(), in.i32());
     }
 
     static Request readRequest(WireReader in) {
@@ -70,11 +80,8 @@ final class MessageCodec {
                             in.membership(), in.choice(Request.ChangeRing.Part.values()));
             case 13 -> new Request.Update(in.key(), Siblings.of(in.cell()));
             case 14 -> new Request.PrepareChange();
-            case 15 ->
-                    new Request.ListKeys(
-                            new KeyRange(in.bytes16(), in.optional(in::bytes16)),
-                            in.flag(),
-                            in.i32());
+            case 15 -> listKeys(in);
+            case 16 -> new Request.ListInTransit(listKeys(in));
             default ->
                     throw new IllegalArgumentException("the request code " + code + " is unknown");
         };

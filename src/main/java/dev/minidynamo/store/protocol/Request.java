@@ -120,6 +120,12 @@ public sealed interface Request {
     }
 
     /**
+     * Like {@link ListKeys}, but for the cells that have yet to move to an owner: hints, and copies
+     * that the receiver no longer owns. The page also has tombstones and expired values.
+     */
+    record ListInTransit(ListKeys page) implements Request {}
+
+    /**
      * The form of {@link ListKeys} that older releases know. The reply is {@link Reply.Page}.
      *
      * @param after the last key of the previous page, or null

@@ -19,6 +19,7 @@ import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -237,13 +238,31 @@ public final class Replica {
      * that has met no peer yet refuses, because it cannot know which keys it lacks (P3).
      */
     public void scan(Request.ListKeys request, Consumer<Reply> onReply) {
-        ReadEligibility eligibility = mayList.get();
-        if (!eligibility.allows(true)
-                || (eligibility == ReadEligibility.CUT_OFF && store.restored())) {
+        if (refusesLists()) {
             onReply.accept(MAY_NOT_ANSWER);
         } else {
             store.queries().scan(request, hints.logs().values(), onReply::accept);
         }
+    }
+
+    /**
+     * Like {@link #scan}, but for the hints and for the copies in partitions that are to be handed
+     * over.
+     */
+    public void scanInTransit(
+            Request.ListKeys request, BitSet toHandOver, Consumer<Reply> onReply) {
+        if (refusesLists()) {
+            onReply.accept(MAY_NOT_ANSWER);
+        } else {
+            store.queries()
+                    .scanInTransit(request, hints.logs().values(), toHandOver, onReply::accept);
+        }
+    }
+
+    private boolean refusesLists() {
+        ReadEligibility eligibility = mayList.get();
+        return !eligibility.allows(true)
+                || (eligibility == ReadEligibility.CUT_OFF && store.restored());
     }
 
     /** Returns what this node holds for a key, including hints. */

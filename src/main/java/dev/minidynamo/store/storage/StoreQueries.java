@@ -13,8 +13,10 @@ import dev.minidynamo.store.storage.index.KeyFolderQuery;
 import dev.minidynamo.store.storage.index.KeyIndex;
 import dev.minidynamo.store.storage.index.KeyRangeScan;
 import dev.minidynamo.store.storage.index.MerkleLeafEntry;
+import dev.minidynamo.store.storage.index.TransitScan;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -83,6 +85,28 @@ public final class StoreQueries {
         List<KeyIndex> indexes = new ArrayList<>(List.of(index));
         hints.forEach(hintLog -> indexes.add(hintLog.index()));
         new KeyRangeScan(scheduler, indexes, request, expiryMillis.getAsLong()).run(done);
+    }
+
+    /**
+     * Finds one page of the hints, and of the copies in some partitions; see {@link TransitScan}.
+     */
+    public void scanInTransit(
+            Request.ListKeys request,
+            Collection<IndexedCellLog> hints,
+            BitSet partitions,
+            Consumer<Reply.Page> done) {
+        List<TransitScan.Source> sources = new ArrayList<>();
+        for (IndexedCellLog hintLog : hints) {
+            if (hintLog.entries() > 0) {
+                sources.add(new TransitScan.Source(hintLog.index(), _ -> true));
+            }
+        }
+        if (!partitions.isEmpty()) {
+            sources.add(
+                    new TransitScan.Source(
+                            index, slot -> partitions.get(Ring.partitionOf(slot.token()))));
+        }
+        new TransitScan(scheduler, request).run(sources, done);
     }
 
     /** Counts the keys by folder; see {@link KeyFolderCounter#count}. */

@@ -96,6 +96,16 @@ public final class StoreUpkeep {
                 reserve.isShort() || reserve.isNearlyFull());
     }
 
+    /** Whether the disk is full, or has had room for less than a second. */
+    public boolean isDiskFull() {
+        return reserve.wasShortLately();
+    }
+
+    /** Returns the most space that a full disk needs before it takes writes again. */
+    public long missingDiskBytes() {
+        return reserve.missingBytes();
+    }
+
     /** Whether the removal of all dead entries would let a full disk take writes again. */
     public boolean wouldRemovalFreeDisk() {
         return cells.compactor()

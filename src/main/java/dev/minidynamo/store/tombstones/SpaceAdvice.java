@@ -8,11 +8,15 @@ import dev.minidynamo.store.storage.SpaceUsage;
  *
  * @param obstacle the reason why dead entries cannot be removed early, or empty
  * @param removalFreesDisk whether a full disk would take writes again without its dead entries
+ * @param missingDiskBytes how much space a full disk needs at most
  */
-public record SpaceAdvice(SpaceUsage space, String obstacle, boolean removalFreesDisk) {
+public record SpaceAdvice(
+        SpaceUsage space, String obstacle, boolean removalFreesDisk, long missingDiskBytes) {
 
     /** The removal of a smaller share is not worth waiting for. */
     private static final long MIN_DEAD_PERCENT = 5;
+
+    private static final long MIB = 1 << 20;
 
     public String forMemory() {
         boolean helps = space.indexBytes() - space.deadIndexBytes() < space.maxIndexBytes();
@@ -28,7 +32,7 @@ public record SpaceAdvice(SpaceUsage space, String obstacle, boolean removalFree
                 removalFreesDisk ? space.deadRecordBytes() : 0,
                 space.recordBytes(),
                 "the data",
-                "free some space");
+                "free at least " + ((missingDiskBytes + MIB - 1) / MIB) + " MiB");
     }
 
     private String advice(long deadBytes, long bytes, String whole, String remedy) {

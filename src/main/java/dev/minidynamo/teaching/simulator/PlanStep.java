@@ -106,7 +106,8 @@ public sealed interface PlanStep {
             int limit,
             boolean strict,
             int quorum,
-            boolean withValues)
+            boolean withValues,
+            boolean complete)
             implements PlanStep {}
 
     record Fault(long atMillis, FaultKind kind, int node, int other, long millis, long amount)

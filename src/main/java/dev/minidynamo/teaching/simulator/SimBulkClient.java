@@ -163,7 +163,9 @@ public final class SimBulkClient {
                 node -> {
                     ClusterConfig config = node.ring().members().config();
                     int r = listing.quorum() > 0 ? listing.quorum() : config.r();
-                    OperationOptions options = options(Math.min(r, config.n()), listing.strict());
+                    OperationOptions options =
+                            options(Math.min(r, config.n()), listing.strict())
+                                    .withComplete(listing.complete());
                     Consumer<ListOutcome> receiver = observer.requested(after, options);
                     Consumer<ListOutcome> done =
                             outcome -> {

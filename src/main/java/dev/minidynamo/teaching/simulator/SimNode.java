@@ -94,15 +94,16 @@ public final class SimNode {
     BatchHeader asSent(BatchHeader header) {
         return header.with(
                 sendsHorizon ? header.horizon() : null,
-                sendsHorizon && sendsDeadEntryCost
-                        ? header.deadEntryCost()
-                        : DeadEntryCost.UNKNOWN);
+                sendsHorizon && sendsDeadEntryCost ? header.deadEntryCost() : DeadEntryCost.UNKNOWN,
+                sendsHorizon && sendsDeadEntryCost && header.full());
     }
 
     /** Adds the fields that travel beside a batch. A release that sends no cost reads none. */
     BatchHeader asReceived(BatchHeader decoded, BatchHeader sent) {
         return decoded.with(
-                sent.horizon(), sendsDeadEntryCost ? sent.deadEntryCost() : DeadEntryCost.UNKNOWN);
+                sent.horizon(),
+                sendsDeadEntryCost ? sent.deadEntryCost() : DeadEntryCost.UNKNOWN,
+                sendsDeadEntryCost && sent.full());
     }
 
     /** Returns the node if it is running and ready, or else null. */

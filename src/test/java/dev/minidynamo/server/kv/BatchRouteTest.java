@@ -45,6 +45,7 @@ class BatchRouteTest {
     void reset() {
         node.replica.override = request -> null;
         node.replica.cells.clear();
+        node.clusterAheadMillis = 0;
     }
 
     private static RawHttp.Answer post(String target, String headers, String lines)
@@ -288,6 +289,30 @@ class BatchRouteTest {
         for (String query : List.of("cursor=" + cursor, "prefix=%9E&cursor=null")) {
             assertThat(list(query).findValuesAsString("keyEncoded")).containsExactly("%9E%FF");
         }
+    }
+
+    @Test
+    void anExpiryIsJudgedByTheTimeOfTheMajority() throws IOException {
+        node.clusterAheadMillis = -3_600_000;
+        long expiry = System.currentTimeMillis() - 60_000;
+
+        assertThat(outcomes(post("{\"key\":\"a\",\"value\":1,\"expiresAtMillis\":" + expiry + "}")))
+                .containsExactly("204 written");
+        assertThat(
+                        RawHttp.send(node.port(), "PUT", "/kv/b?expires=" + expiry, "", new byte[1])
+                                .status())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void onlyCompleteReadsSayWhichMembersWereNotHeard() throws IOException {
+        String read = "{\"key\":\"good\",\"get\":true}";
+        post(GOOD);
+
+        assertThat(list("complete=true").toString()).contains("\"good\"", "\"unheard\":[]");
+        assertThat(post("/kv?complete=true", "", read).text()).contains("found", "\"unheard\":[]");
+        assertThat(list("").propertyNames()).containsExactly("keys", "cursor");
+        assertThat(json(post(read)).propertyNames()).containsExactly("results");
     }
 
     @Test

@@ -379,6 +379,9 @@ class KeyValueTest extends AbstractOneNodeTest {
         for (String letter : "abcde".split("")) {
             put("/kv/in%20range/" + letter, "v");
         }
+        // The neighbours of the prefix, which no bound may let in.
+        put("/kv/in%20range.", "v");
+        put("/kv/in%20range0", "v");
         StringBuilder listed = new StringBuilder();
         for (String cursor = ""; cursor != null; ) {
             String json = get("/kv?prefix=in+range/&limit=2&" + range + "&cursor=" + cursor).text();

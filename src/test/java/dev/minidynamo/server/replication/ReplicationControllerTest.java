@@ -203,10 +203,12 @@ class ReplicationControllerTest {
 
     @ParameterizedTest
     @CsvSource({"HIGH, LOW, low", "LOW, HIGH, high"})
-    void theCostOfDeadEntriesTravelsInBothDirections(
+    void theUseOfSpaceTravelsInBothDirections(
             DeadEntryCost ofSender, DeadEntryCost ofReceiver, String header) throws IOException {
         first.deadEntryCost = ofSender;
         second.deadEntryCost = ofReceiver;
+        first.full = ofSender == DeadEntryCost.HIGH;
+        second.full = ofReceiver == DeadEntryCost.HIGH;
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         first.loop.execute(() ->
                 first.transport.send(
@@ -215,6 +217,8 @@ class ReplicationControllerTest {
 
         assertThat(second.peerDeadEntryCost).isEqualTo(ofSender);
         assertThat(first.peerDeadEntryCost).isEqualTo(ofReceiver);
+        assertThat(second.peerFull).isEqualTo(first.full);
+        assertThat(first.peerFull).isEqualTo(second.full);
 
         RequestBatch ofAnOlderRelease =
                 new RequestBatch(

@@ -32,11 +32,17 @@ import java.util.function.Consumer;
  *
  * <p>Any r owners include one that holds what N-r+1 owners hold. So with R+W&gt;N, the floor is at
  * least each write that W owners have acknowledged, also a sloppy one.
+ *
+ * <p>P16: for a complete list, the floor is what clients were told. It is each write that more
+ * nodes have acknowledged than the page names as unheard, wherever this write is now.
  */
 public final class ListChecker {
 
     /** A page may start again within one timeout, and then has six steps of one timeout each. */
-    private static final long MAX_MILLIS = 7 * ClientHistoryChecker.MAX_MILLIS;
+    private static final int MAX_STEPS = 7;
+
+    /** Two more rounds of up to four messages each, and the three passes of a read. */
+    private static final int MAX_COMPLETE_STEPS = MAX_STEPS + 11;
 
     private final SimCluster cluster;
     private final InvariantMonitor monitor;
@@ -50,6 +56,7 @@ public final class ListChecker {
      * @param ring the number of the coordinator's ring when the page was requested
      * @param floors the floors that also hold after a change of the ring
      * @param metByQuorums for each key, the highest version that any r owners meet on this ring
+     * @param acknowledged for each number of unheard members, the floors of a complete list
      * @param readFromFallbacks the keys for which a fallback may have answered the coordinator
      */
     private record Page(
@@ -60,6 +67,7 @@ public final class ListChecker {
             int ring,
             Map<Key, Version> floors,
             Map<Key, Version> metByQuorums,
+            List<Map<Key, Version>> acknowledged,
             Set<Key> readFromFallbacks) {
 
         boolean precedes(Key one, Key other) {
@@ -100,6 +108,7 @@ public final class ListChecker {
                         node.ring(),
                         floors(node, options),
                         metByQuorums(node, options.quorum()),
+                        listing.complete() ? acknowledged() : List.of(),
                         new TreeSet<>());
         cluster.trace.add(22, listing.node(), () -> "client: " + page);
         open.add(page);
@@ -121,7 +130,7 @@ public final class ListChecker {
     long bytesUnderWay(SimNode node) {
         long ofAPage =
                 cluster.keys.size()
-                        * (cluster.nodes.size() * 2 * 110L + 2 * ResourceBoundsChecker.VALUE_BYTES);
+                        * (cluster.nodes.size() * 3 * 110L + 2 * ResourceBoundsChecker.VALUE_BYTES);
         return ofAPage * open.stream().filter(page -> page.listing.node() == node.index).count();
     }
 
@@ -156,6 +165,31 @@ public final class ListChecker {
         return met;
     }
 
+    private List<Map<Key, Version>> acknowledged() {
+        List<Map<Key, Version>> byUnheard = new ArrayList<>();
+        for (int unheard = 0; unheard < cluster.spec.n(); unheard++) {
+            Map<Key, Version> floors = new TreeMap<>();
+            for (Key key : cluster.keys) {
+                floors.put(key, monitor.lostWrites().acknowledgedWithout(unheard, key));
+            }
+            byUnheard.add(floors);
+        }
+        return byUnheard;
+    }
+
+    /** A change of the ring can leave a write on fewer nodes than have acknowledged it. */
+    private void checkComplete(Page page, ListOutcome.Page keys) {
+        int unheard = keys.unheard().size();
+        if (unheard < page.acknowledged.size()
+                && (unheard == 0 || cluster.rings() == 1)
+                && !monitor.anyDestroyed()
+                && !mayLackDataUnnoticed()) {
+            page.acknowledged
+                    .get(unheard)
+                    .forEach((key, floor) -> checkFloor("P16", page, keys, key, floor));
+        }
+    }
+
     private void ended(Page page, ListOutcome outcome) {
         InvariantViolation.check(open.remove(page), "I11", () -> "answered twice: " + page);
         checkTime(page, "answered late: ");
@@ -163,6 +197,7 @@ public final class ListChecker {
         if (outcome instanceof ListOutcome.Page keys) {
             answered++;
             checkForm(page, keys);
+            checkComplete(page, keys);
             page.floors.forEach((key, floor) -> checkKey(page, keys, key, floor));
             if (cluster.nodes.get(page.listing.node()).ring() == page.ring
                     && !monitor.anyDestroyed()) {
@@ -206,21 +241,35 @@ public final class ListChecker {
     }
 
     private void checkKey(Page page, ListOutcome.Page keys, Key key, Version floor) {
-        if (floor == null || !covers(page, keys, key) || readsMayMissTheFloor(page, key)) {
+        if (floor != null && !readsMayMissTheFloor(page, key)) {
+            checkFloor("P15", page, keys, key, floor);
+        }
+    }
+
+    private void checkFloor(
+            String promise, Page page, ListOutcome.Page keys, Key key, Version floor) {
+        if (floor == null || !covers(page, keys, key)) {
             return;
         }
         Reply.PageEntry listed =
                 keys.entries().stream().filter(e -> e.key().equals(key)).findAny().orElse(null);
         if (listed == null) {
-            check(
+            InvariantViolation.check(
                     monitor.history().mayHaveEnded(key, floor),
-                    key + " is left out, though every read finds " + floor,
-                    page);
+                    promise,
+                    () -> key + " is left out, though it has " + floor + ": " + page);
         } else {
-            check(
+            InvariantViolation.check(
                     !floor.isNewerThan(listed.version()),
-                    key + " is listed with " + listed.version() + ", not with " + floor,
-                    page);
+                    promise,
+                    () ->
+                            key
+                                    + " is listed with "
+                                    + listed.version()
+                                    + ", not with "
+                                    + floor
+                                    + ": "
+                                    + page);
         }
     }
 
@@ -229,13 +278,15 @@ public final class ListChecker {
      * lost or a fallback may have answered.
      */
     private boolean readsMayMissTheFloor(Page page, Key key) {
-        if (monitor.unsynced().lastLossNanos() >= 0
+        return mayLackDataUnnoticed()
+                || (!page.listing.strict()
+                        && (monitor.anyDestroyed() || page.readFromFallbacks.contains(key)));
+    }
+
+    private boolean mayLackDataUnnoticed() {
+        return monitor.unsynced().lastLossNanos() >= 0
                 || PlanQueries.hidesLostData(cluster.plan)
-                || monitor.snapshots().anyStartedWithoutWitness()) {
-            return true;
-        }
-        return !page.listing.strict()
-                && (monitor.anyDestroyed() || page.readFromFallbacks.contains(key));
+                || monitor.snapshots().anyStartedWithoutWitness();
     }
 
     private static void check(boolean holds, String problem, Page page) {
@@ -251,7 +302,10 @@ public final class ListChecker {
         long millis = (cluster.loop.nowNanos() - page.sinceNanos) / 1_000_000;
         SimNode node = cluster.nodes.get(page.listing.node());
         InvariantViolation.check(
-                millis <= MAX_MILLIS || node.interruptedNanos() >= page.sinceNanos,
+                millis
+                                <= (page.listing.complete() ? MAX_COMPLETE_STEPS : MAX_STEPS)
+                                        * ClientHistoryChecker.MAX_MILLIS
+                        || node.interruptedNanos() >= page.sinceNanos,
                 "I11",
                 () -> problem + page + " after " + millis + " ms");
     }

@@ -78,7 +78,12 @@ public final class LostWriteChecker {
 
     /** The highest version that more nodes have taken than disks were destroyed, or null. */
     private Version acknowledged(Key key) {
-        return acknowledged.metBy(n - monitor.disksLost(), key, 0);
+        return acknowledgedWithout(0, key);
+    }
+
+    /** Like {@link #acknowledged(Key)}, if so many further nodes are left out. */
+    Version acknowledgedWithout(int nodes, Key key) {
+        return acknowledged.metBy(n - monitor.disksLost() - nodes, key, 0);
     }
 
     /**

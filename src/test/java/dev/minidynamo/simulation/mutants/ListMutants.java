@@ -62,6 +62,10 @@ final class ListMutants {
                 comparing((other, own) -> own == null ? other : own));
         add(
                 all,
+                "a complete list is an ordinary one",
+                MutantSeams.coordinatedBy(ListingIncompletely::new));
+        add(
+                all,
                 "a batch runs the lines of a key side by side",
                 MutantSeams.coordinatedBy(RunningAllLinesAtOnce::new));
     }
@@ -156,7 +160,10 @@ final class ListMutants {
                             onReply.accept(
                                     withPage(
                                             reply,
-                                            page -> align(to, (Request.ListKeys) request, page)));
+                                            page ->
+                                                    request instanceof Request.ListKeys scan
+                                                            ? align(to, scan, page)
+                                                            : page));
             real.send(to, request, priority, timeoutMillis, aligning);
         }
 
@@ -227,6 +234,22 @@ final class ListMutants {
                 OperationOptions options,
                 Consumer<ListOutcome> done) {
             real.list(page, withValues, oneAnswer(options), done);
+        }
+    }
+
+    private static final class ListingIncompletely extends ForwardingCoordinator {
+
+        ListingIncompletely(QuorumCoordinator real, Parts parts) {
+            super(real, parts);
+        }
+
+        @Override
+        public void list(
+                Request.ListKeys page,
+                boolean withValues,
+                OperationOptions options,
+                Consumer<ListOutcome> done) {
+            real.list(page, withValues, options.withComplete(false), done);
         }
     }
 

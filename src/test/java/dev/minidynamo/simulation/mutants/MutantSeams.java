@@ -194,6 +194,7 @@ final class MutantSeams {
                     || request instanceof Request.Update
                     || request instanceof Request.Read
                     || request instanceof Request.ListKeys
+                    || request instanceof Request.ListInTransit
                     || request instanceof Request.Inspect;
         }
     }

@@ -7,7 +7,6 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -24,14 +23,7 @@ import java.util.function.Consumer;
 public final class AntiEntropyTraffic implements SimNodeFactory {
 
     private static final BatchHeader HEADER =
-            new BatchHeader(
-                    new NodeId("n1"),
-                    1,
-                    1,
-                    1,
-                    RecordCountWatermark.NONE,
-                    null,
-                    DeadEntryCost.UNKNOWN);
+            new BatchHeader(new NodeId("n1"), 1, 1, 1, RecordCountWatermark.NONE);
 
     private final Set<NodeId> pushers = new TreeSet<>();
     private long bytes;

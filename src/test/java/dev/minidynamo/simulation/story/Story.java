@@ -12,6 +12,8 @@ import dev.minidynamo.simulation.invariants.StoryMonitor;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -221,23 +223,66 @@ public final class Story {
         return new StoryClient(this, monitor, machine(node));
     }
 
-    /** Writes a value whose content does not matter. */
-    public WriteOutcome put(int node, Key key, OperationOptions options) {
-        return put(node, key, bytes(20), options);
+    /**
+     * Writes a value whose content does not matter. Like each put and delete, it has to succeed.
+     */
+    public WriteOutcome.Written put(int node, Key key, OperationOptions options) {
+        return written(tryPut(node, key, options));
     }
 
-    public WriteOutcome put(int node, Key key, String value, OperationOptions options) {
-        return put(node, key, text(value), options);
+    public WriteOutcome.Written put(int node, Key key, String value, OperationOptions options) {
+        return written(tryPut(node, key, value, options));
     }
 
-    public WriteOutcome put(int node, Key key, ValueToWrite value, OperationOptions options) {
+    public WriteOutcome.Written put(
+            int node, Key key, ValueToWrite value, OperationOptions options) {
+        return written(tryPut(node, key, value, options));
+    }
+
+    public WriteOutcome.Written delete(int node, Key key, OperationOptions options) {
+        return written(tryDelete(node, key, options));
+    }
+
+    private static WriteOutcome.Written written(WriteOutcome outcome) {
+        StoryTerms.assertThat(outcome).as("a step of the story").isWritten();
+        return (WriteOutcome.Written) outcome;
+    }
+
+    /** Like {@link #put}, for a write that may fail. */
+    public WriteOutcome tryPut(int node, Key key, OperationOptions options) {
+        return tryPut(node, key, bytes(20), options);
+    }
+
+    public WriteOutcome tryPut(int node, Key key, String value, OperationOptions options) {
+        return tryPut(node, key, text(value), options);
+    }
+
+    public WriteOutcome tryPut(int node, Key key, ValueToWrite value, OperationOptions options) {
         return waitForAnswer(
                 clientOf(node).put(key, value, options), options.timeoutMillis() + ANSWER_MILLIS);
     }
 
-    public WriteOutcome delete(int node, Key key, OperationOptions options) {
+    public WriteOutcome tryDelete(int node, Key key, OperationOptions options) {
         return waitForAnswer(
                 clientOf(node).delete(key, options), options.timeoutMillis() + ANSWER_MILLIS);
+    }
+
+    /** Lists one page with values, which has to succeed. */
+    public ListOutcome.Page list(int node, StoryRange range, int limit, OperationOptions options) {
+        ListOutcome outcome =
+                waitForAnswer(
+                        clientOf(node)
+                                .list(
+                                        range,
+                                        /* after= */ null,
+                                        limit,
+                                        /* withValues= */ true,
+                                        options),
+                        seconds(30));
+        Assertions.assertThat(outcome)
+                .as("a step of the story")
+                .isInstanceOf(ListOutcome.Page.class);
+        return (ListOutcome.Page) outcome;
     }
 
     public ReadOutcome get(int node, Key key, OperationOptions options) {
@@ -315,6 +360,32 @@ public final class Story {
     /** Returns why processes have ended themselves, each in the form "n1: reason". */
     public List<String> reasonsToEnd() {
         return List.copyOf(reasonsToEnd);
+    }
+
+    /** Describes what each node holds, for the report of a failure. */
+    String state() {
+        StringBuilder text = new StringBuilder("The story after " + now() + " ms:");
+        for (int node : nodes()) {
+            text.append("\n  ")
+                    .append(id(node))
+                    .append(isUp(node) ? stateOf(node(node)) : " is down");
+        }
+        return text.toString();
+    }
+
+    private static String stateOf(Node node) {
+        NodeStatus status = node.status();
+        return " reads=%s keys=%d live=%d log=%dK garbage=%dK hints=%d toCopy=%d toHandOver=%d %s"
+                .formatted(
+                        node.catchUp().mayAnswer(),
+                        status.store().keys(),
+                        status.store().liveKeys(),
+                        status.store().log().bytes() >> 10,
+                        status.store().deadBytes() >> 10,
+                        status.hints().count(),
+                        node.catchUp().pendingPartitions(),
+                        node.catchUp().copiesToHandOver(),
+                        status.problems());
     }
 
     /** Returns the number of simulated events so far, which is a measure of work. */

@@ -12,7 +12,6 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -77,20 +76,25 @@ public final class StoryClient {
 
     public PendingAnswer<ListOutcome> list(
             Key after, int limit, boolean withValues, OperationOptions options) {
-        Request.ListKeys page =
-                new Request.ListKeys(KeyRange.ALL, /* reverse= */ false, limit).following(after);
+        return list(StoryRange.ALL, after, limit, withValues, options);
+    }
+
+    public PendingAnswer<ListOutcome> list(
+            StoryRange range, Key after, int limit, boolean withValues, OperationOptions options) {
         PlanStep.Listing listing =
                 new PlanStep.Listing(
                         story.now(),
                         machine.index,
-                        /* prefix= */ "",
-                        /* start= */ "",
-                        /* end= */ "",
-                        /* reverse= */ false,
+                        range.prefix(),
+                        range.start(),
+                        range.end(),
+                        range.reverse(),
                         limit,
                         options.mode() == QuorumMode.STRICT,
                         options.quorum(),
-                        withValues);
+                        withValues,
+                        options.complete());
+        Request.ListKeys page = range.page(limit).following(after);
         PendingAnswer<ListOutcome> answer = new PendingAnswer<>();
         send(node ->
                 node.list(

@@ -7,12 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ends the stories of each test, so that no test can forget their last checks. JUnit finds this
- * extension in {@code META-INF/services}.
+ * Ends the stories of each test, so that no test can forget their last checks. A failure gets the
+ * state of the nodes. JUnit finds this extension in {@code META-INF/services}.
  */
 public final class StoryEnding implements AfterEachCallback {
 
     private static final ThreadLocal<List<Story>> OPEN = ThreadLocal.withInitial(ArrayList::new);
+
+    /** Travels with a failure into its report. */
+    private static final class NodeStates extends Throwable {
+        NodeStates(String text) {
+            super(text, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+        }
+    }
 
     static void add(Story story) {
         OPEN.get().add(story);
@@ -28,6 +35,9 @@ public final class StoryEnding implements AfterEachCallback {
         OPEN.remove();
         if (context.getExecutionException().isEmpty()) {
             stories.forEach(Story::end);
+        } else {
+            Throwable failure = context.getExecutionException().get();
+            stories.forEach(story -> failure.addSuppressed(new NodeStates(story.state())));
         }
     }
 }

@@ -50,6 +50,18 @@ class StoryTest {
     }
 
     @Test
+    void aStepThatFailsFailsItsStory() {
+        Story story = Story.ofNodes(3).start();
+        story.kill(N3);
+
+        assertThatThrownBy(() -> story.put(N1, LUNCH, w(3)))
+                .hasMessageContaining("a step of the story");
+        assertThatThrownBy(() -> story.delete(N1, LUNCH, w(3)))
+                .hasMessageContaining("a step of the story");
+        assertThat(story.state()).contains("n1 reads=YES keys=", "n3 is down");
+    }
+
+    @Test
     void anExcuseAppliesToOneInvariantOnly() {
         Story story = Story.ofNodes(3).start();
         story.mayBreak("I7", "the stores lose their data");

@@ -181,7 +181,17 @@ public final class Simulation {
             int before = lists.answered();
             lists.list(
                     new PlanStep.Listing(
-                            0, node.index, "", "", "", node.index % 2 == 1, 1_000, true, 0, false));
+                            0,
+                            node.index,
+                            "",
+                            "",
+                            "",
+                            node.index % 2 == 1,
+                            1_000,
+                            true,
+                            0,
+                            false,
+                            false));
             runFor(ClientHistoryChecker.MAX_MILLIS);
             InvariantViolation.check(
                     lists.answered() > before, "P15", () -> node.id + " lists nothing");

@@ -121,6 +121,7 @@ class RequestRoundTest {
                 mode,
                 node -> down.contains(letter(node)) ? Liveness.DOWN : Liveness.UP,
                 _ -> 0,
+                _ -> false,
                 SILENCE_MILLIS);
     }
 

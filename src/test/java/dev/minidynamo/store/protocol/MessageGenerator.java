@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Generates messages of every kind from a seed. */
 final class MessageGenerator {
 
-    private static final int KINDS_OF_REQUESTS = 12;
+    private static final int KINDS_OF_REQUESTS = 13;
     private static final int KINDS_OF_REPLIES = 15;
 
     private final Random random;
@@ -70,7 +70,8 @@ final class MessageGenerator {
                             new KeyRange(bytes(40), maybe(() -> bytes(40))),
                             random.nextBoolean(),
                             random.nextInt());
-            default -> new Request.Inspect(key());
+            case 11 -> new Request.Inspect(key());
+            default -> new Request.ListInTransit((Request.ListKeys) request(10));
         };
     }
 

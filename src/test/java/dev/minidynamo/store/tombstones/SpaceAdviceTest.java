@@ -19,6 +19,6 @@ class SpaceAdviceTest {
     void waitingIsAdvisedOnlyIfItMakesRoom(long used, long dead, String obstacle, String advice) {
         SpaceUsage space = new SpaceUsage(used, 100, dead, 0, 0, false);
 
-        assertThat(new SpaceAdvice(space, obstacle, false).forMemory()).contains(advice);
+        assertThat(new SpaceAdvice(space, obstacle, false, 0).forMemory()).contains(advice);
     }
 }

@@ -123,7 +123,7 @@ class UpgradeIT {
 
     @Test
     void nodesOfTheLastReleaseWorkInOneClusterWithNewOnes() throws Exception {
-        workTogether(ReleasedJar.LAST.get());
+        workTogether(ReleasedJar.LAST);
     }
 
     static Stream<ReleasedJar> earlierReleases() {
@@ -135,7 +135,7 @@ class UpgradeIT {
     @MethodSource("earlierReleases")
     @Tag("thorough")
     void nodesOfAnEarlierReleaseWorkInOneClusterWithNewOnes(ReleasedJar release) throws Exception {
-        workTogether(release.get());
+        workTogether(release);
     }
 
     @Test
@@ -390,7 +390,8 @@ class UpgradeIT {
         return lines.replaceAll(",\"expiresAtMillis\":\\d+", "");
     }
 
-    private static void workTogether(Path released) throws IOException {
+    private static void workTogether(ReleasedJar release) throws Exception {
+        Path released = release.get();
         try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
             write(cluster, "n1", "cart/ann", "milk");
             write(cluster, "n2", "cart/ann", "bread");
@@ -404,7 +405,8 @@ class UpgradeIT {
             eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
             manyKeysPassBothVersions(cluster, released);
-            rangesAreListedBesideOlderNodes(cluster);
+            rangesAreListedBesideOlderNodes(cluster, release);
+
             hintsArrive(cluster, "n1", "n3");
             hintsArrive(cluster, "n2", "n1");
 
@@ -458,10 +460,16 @@ class UpgradeIT {
                 .isEqualTo(bulk);
     }
 
-    private static void rangesAreListedBesideOlderNodes(RealCluster cluster) {
+    private static void rangesAreListedBesideOlderNodes(RealCluster cluster, ReleasedJar release) {
         assertThat(listRange(cluster, "r=3&limit=3"))
                 .containsSubsequence("n1/150", "n1/151", "n1/152", "\"cursor\":null")
                 .doesNotContain("n1/149", "n1/153");
+        assertThat(listRange(cluster, "complete=true")).contains("n1/152", "\"unheard\":[]");
+        if (release.compareTo(ReleasedJar.TWELFTH) >= 0) {
+            assertThat(listRange(cluster, "reverse=true&r=3"))
+                    .containsSubsequence("n1/152", "n1/151", "n1/150");
+            return;
+        }
         HttpResponse<String> reverse =
                 cluster.send("GET", cluster.url("n1") + "/kv?reverse=true", null);
         assertThat(reverse.statusCode()).isEqualTo(503);

@@ -36,6 +36,10 @@ final class ClusterLauncher {
         joined.put(id, "--join=127.0.0.1:" + port);
     }
 
+    void forgetJoin(String id) {
+        joined.remove(id);
+    }
+
     /** Has a node run the jar under test from its next start on. */
     void upgrade(String id) {
         upgraded.add(id);

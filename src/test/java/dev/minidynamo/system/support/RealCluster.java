@@ -250,6 +250,11 @@ public final class RealCluster implements AutoCloseable {
         folder.write("nodes.json", plan.nodesJson(ports));
     }
 
+    /** Lets a node that has joined start from nodes.json from now on. */
+    public void startFromNodesFile(String id) {
+        launcher.forgetJoin(id);
+    }
+
     /** Waits until a node sees all others as up, and they see it as up. It is ready before that. */
     public void awaitAcquainted(String id) {
         await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());

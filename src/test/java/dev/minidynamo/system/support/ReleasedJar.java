@@ -36,10 +36,13 @@ public enum ReleasedJar {
     /** With deadlines. */
     TENTH("a8731376", "target", "-Dexec.skip=true"),
     /** With early removals; the last one that cannot list in reverse. */
-    ELEVENTH("9f0f97fb", "target", "-Dexec.skip=true");
+    ELEVENTH("9f0f97fb", "target", "-Dexec.skip=true"),
+
+    /** With ranges of keys; the last one without complete lists. */
+    TWELFTH("22ec3ac8", "target", "-Dexec.skip=true");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = ELEVENTH;
+    public static final ReleasedJar LAST = TWELFTH;
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
     private static final Path SAVED = Path.of("src/test/resources/golden/folders");

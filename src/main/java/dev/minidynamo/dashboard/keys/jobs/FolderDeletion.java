@@ -67,7 +67,7 @@ public class FolderDeletion {
 
     private KeyJob.Result run(KeyJob job, EncodedKey prefix, KeyDeletion.Count counted) {
         KeyClient client = keys.patientClient();
-        return delete(client, job, prefix, counted).withWarning(client.warning());
+        return delete(client, job, prefix, counted).withWarningsOf(client);
     }
 
     private KeyJob.Result delete(

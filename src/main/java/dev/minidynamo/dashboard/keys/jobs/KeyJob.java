@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.keys.jobs;
 
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,13 @@ public final class KeyJob {
     /** How a job has ended. */
     public record Result(boolean good, String text) {
 
-        /** Adds what the client says about writes that may still win, if it says anything. */
+        /** Adds what the client says about writes that it has not seen, or that may still win. */
+        Result withWarningsOf(KeyClient client) {
+            return new Result(good, (text + " " + client.gaps().warning()).strip())
+                    .withWarning(client.warning());
+        }
+
+        /** A write that may still win makes the result a bad one. */
         Result withWarning(String warning) {
             return warning.isEmpty() ? this : new Result(false, text + " " + warning);
         }

@@ -346,7 +346,7 @@ public class PageImport {
 
         KeyJob.Result run() {
             KeyClient nodes = keys.patientClient();
-            return store(nodes).withWarning(nodes.warning());
+            return store(nodes).withWarningsOf(nodes);
         }
 
         private KeyJob.Result store(KeyClient nodes) {

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.keys.web;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.JsonLineWriter;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
@@ -392,11 +393,20 @@ class KeysPageController {
         KeysAddress address = frame.address();
         String prefix = DisplayFormat.shortened(address.prefix().visible(), MAX_NAME_CHARACTERS);
         String name = "keys " + prefix + " " + LocalDate.now(ZoneId.systemDefault());
-        attach(response, name.replaceAll("[^\\p{L}\\p{N}]+", "-") + ".jsonl");
+        KeyClient client = keys.patientClient();
+        attach(response, exportName(name, client));
         OutputStream file = response.getOutputStream();
         JsonLineWriter lines = JsonLineWriter.ofExport(file);
         try {
-            keys.export(address.prefix(), line -> write(lines, line));
+            keys.export(
+                    client,
+                    address.prefix(),
+                    line -> {
+                        if (!response.isCommitted()) {
+                            attach(response, exportName(name, client));
+                        }
+                        write(lines, line);
+                    });
         } catch (UncheckedIOException cancelled) {
             // The browser no longer reads.
         } catch (KeysException e) {
@@ -410,6 +420,13 @@ class KeysPageController {
             closeConnection(exportRequest);
         }
         return null;
+    }
+
+    /** A download has no other place than its name for the members whose writes may be missing. */
+    private static String exportName(String name, KeyClient client) {
+        List<String> unheard = client.gaps().members();
+        String whole = unheard.isEmpty() ? name : name + " without " + String.join(" ", unheard);
+        return whole.replaceAll("[^\\p{L}\\p{N}]+", "-") + ".jsonl";
     }
 
     /** Leaves the answer without its end, so that the browser reports the download as failed. */

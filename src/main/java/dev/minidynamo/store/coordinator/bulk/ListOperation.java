@@ -7,6 +7,7 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
+import dev.minidynamo.store.coordinator.operation.UnheardMembers;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -38,6 +39,10 @@ import java.util.function.Consumer;
  *       is asked for the value if the client wants it.
  * </ol>
  *
+ * <p>A complete list (P16) first asks all members twice for the cells that have yet to move to an
+ * owner. Every acknowledged write is then on one of these pages, or has reached its owners before
+ * they list their keys; {@code SweepRound} explains why. Its reads are complete too.
+ *
  * <p>Each message and each read has the client's timeout. If the reads take longer than that
  * together, or return too many bytes, the page ends early.
  */
@@ -48,6 +53,12 @@ public final class ListOperation {
 
     /** After this time, the other owners are asked for a value too. */
     private static final long FETCH_MILLIS = 400;
+
+    /**
+     * One round finds the hints. The second finds those that have moved to a former owner
+     * meanwhile.
+     */
+    private static final int TRANSIT_ROUNDS = 2;
 
     private static final String OVERLOADED = "this node is " + BytesInFlight.OVERLOADED;
 
@@ -65,7 +76,10 @@ public final class ListOperation {
     private final Consumer<ListOutcome> done;
     private final long startedMillis;
 
+    private final UnheardMembers unheard = new UnheardMembers();
+
     private Request.ListKeys request;
+    private int transitRoundsLeft;
 
     /** The round whose replies are awaited; null during the reads, and after the answer. */
     private @Nullable ListRound round;
@@ -109,18 +123,28 @@ public final class ListOperation {
         if (memory.isNodeFull()) {
             fail(OVERLOADED, 0);
         } else {
+            transitRoundsLeft = options.complete() ? TRANSIT_ROUNDS : 0;
             ask(List.of());
         }
     }
 
     private void ask(List<Reply.Page> earlierPages) {
-        List<NodeId> up = ring.nodes().stream().filter(failureDetector::isUp).toList();
-        ListRound asking = new ListRound(ring, options, up, earlierPages);
+        List<NodeId> up = new ArrayList<>(ring.nodes());
+        up.removeIf(node -> !failureDetector.isUp(node));
+        up.removeAll(unheard.toList());
+        ListRound asking = new ListRound(ring, options, failureDetector::isFull, up, earlierPages);
         round = asking;
         ringFingerprint = ring.fingerprint();
         PageRequester pages =
                 new PageRequester(ring, transport, failureDetector, options.timeoutMillis());
-        up.forEach(node -> pages.ask(node, request, reply -> onReply(asking, node, reply)));
+        for (NodeId node : up) {
+            Consumer<Reply> onReply = reply -> onReply(asking, node, reply);
+            if (transitRoundsLeft > 0) {
+                pages.askInTransit(node, request, onReply);
+            } else {
+                pages.ask(node, request, onReply);
+            }
+        }
         continueIfDecided();
     }
 
@@ -165,7 +189,13 @@ public final class ListOperation {
             case PENDING -> {}
             case IMPOSSIBLE -> fail(asking.whyFailed(), asking.answered());
             case REACHED -> {
-                if (asking.needsSecondRound()) {
+                if (options.complete()) {
+                    unheard.addAll(asking.unheard());
+                }
+                if (transitRoundsLeft > 0) {
+                    transitRoundsLeft--;
+                    ask(asking.pages());
+                } else if (asking.needsSecondRound()) {
                     ask(asking.pages());
                 } else {
                     round = null;
@@ -193,11 +223,12 @@ public final class ListOperation {
         private final long startedMillis = clock.monotonicMillis();
         private final OperationOptions readOptions =
                 new OperationOptions(
-                        options.quorum(),
-                        options.mode(),
-                        options.timeoutMillis(),
-                        /* context= */ null,
-                        /* repairs= */ withValues && options.repairs());
+                                options.quorum(),
+                                options.mode(),
+                                options.timeoutMillis(),
+                                /* context= */ null,
+                                /* repairs= */ withValues && options.repairs())
+                        .withComplete(options.complete());
 
         private ListOutcome.@Nullable Unavailable failure;
         private long valueBytes;
@@ -305,6 +336,7 @@ public final class ListOperation {
                                 String reason = "the key " + key + " cannot be read: " + why;
                                 failure = new ListOutcome.Unavailable(reason, got, needed);
                             } else {
+                                unheard.addAll(options.complete() ? outcome.unheard() : List.of());
                                 decide(
                                         entryOf(key, outcome),
                                         withValues ? outcome.values() : List.of());
@@ -339,7 +371,7 @@ public final class ListOperation {
                 Decided key = decided[i];
                 if (key == null) {
                     return new ListOutcome.Page(
-                            entries, values, candidates.get(i - 1).entry().key());
+                            entries, values, candidates.get(i - 1).entry().key(), unheard.toList());
                 }
                 if (key.entry() != null) {
                     entries.add(key.entry());
@@ -348,17 +380,12 @@ public final class ListOperation {
                     }
                 }
             }
-            return new ListOutcome.Page(entries, values, next);
+            return new ListOutcome.Page(entries, values, next, unheard.toList());
         }
     }
 
     private static @Nullable PageEntry entryOf(Key key, ReadOutcome outcome) {
-        Cell cell =
-                switch (outcome) {
-                    case ReadOutcome.Value value -> value.cell();
-                    case ReadOutcome.Several several -> several.held();
-                    case ReadOutcome.NotFound _, ReadOutcome.Unavailable _ -> null;
-                };
+        Cell cell = outcome.values().isEmpty() ? null : outcome.newest();
         return cell == null
                 ? null
                 : new PageEntry(key, cell.version(), cell.valueBytes(), cell.deadSinceMillis());
@@ -368,7 +395,13 @@ public final class ListOperation {
 
     /** Skips an empty page if more keys follow and there is time. */
     private void answerOrContinue(ListOutcome outcome) {
-        if (outcome instanceof ListOutcome.Page page
+        String refusal =
+                outcome instanceof ListOutcome.Page
+                        ? unheard.refusal(ring, failureDetector::isUp)
+                        : null;
+        if (refusal != null) {
+            fail(refusal, ring.nodes().size() - unheard.toList().size());
+        } else if (outcome instanceof ListOutcome.Page page
                 && page.entries().isEmpty()
                 && page.next() != null
                 && hasTimeSince(startedMillis)) {

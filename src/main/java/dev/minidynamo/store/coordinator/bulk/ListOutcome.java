@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator.bulk;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,13 @@ public sealed interface ListOutcome {
      * next}, which is null if no keys follow.
      *
      * @param values the values of each of the entries; empty if the client has not asked for them
+     * @param unheard for a complete list, the members whose writes may be missing; otherwise empty
      */
-    record Page(List<PageEntry> entries, List<List<Cell.Live>> values, @Nullable Key next)
+    record Page(
+            List<PageEntry> entries,
+            List<List<Cell.Live>> values,
+            @Nullable Key next,
+            List<NodeId> unheard)
             implements ListOutcome {}
 
     /** Too few nodes answered for at least one partition or key. */

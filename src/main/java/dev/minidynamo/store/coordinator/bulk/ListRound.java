@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The nodes' replies for one page of a list, and what follows from them (P15). It sends nothing.
@@ -33,6 +34,9 @@ import java.util.TreeSet;
  * hands k over to n1 and drops it, and then n3 lists its keys. Neither page has k. But a node drops
  * a copy only when the owners have it, so k is on every page that n1 begins after that of n3.
  *
+ * <p>A full owner may lack writes that others have acknowledged, so a list that would need its page
+ * to have R waits for all nodes. A complete list always does.
+ *
  * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
  * at the first key at which a node stopped. Example: n1 returns the keys from a to f and has more,
  * and n2 returns the keys from a to k. The page ends at f.
@@ -40,10 +44,10 @@ import java.util.TreeSet;
 final class ListRound {
 
     /**
-     * A key for which some node has a value.
+     * A key that some node has listed.
      *
-     * @param agreeing one of the owners if all that have answered have this entry, and at least R
-     *     of them have all their data; otherwise null
+     * @param agreeing one of the owners if all that have answered have this entry, at least R of
+     *     them can decide, and no node has a newer one; otherwise null
      * @param largestBytes the size of the largest value that a node has listed for the key
      */
     record Candidate(PageEntry entry, @Nullable NodeId agreeing, int largestBytes) {}
@@ -56,23 +60,26 @@ final class ListRound {
 
     private final Ring ring;
     private final OperationOptions options;
+    private final Predicate<NodeId> isFull;
     private final Set<NodeId> open;
     private final Map<NodeId, Reply.Page> pages = new TreeMap<>();
     private final Map<NodeId, Reply> failures = new TreeMap<>();
 
     /** The nodes with a page that had all their data before they began it. */
-    private final Set<NodeId> complete = new TreeSet<>();
+    private final Set<NodeId> withAllData = new TreeSet<>();
 
-    /** The pages of the first round if this is the second one; otherwise empty. */
+    /** The pages of the rounds before this one. */
     private final List<Reply.Page> earlierPages;
 
     ListRound(
             Ring ring,
             OperationOptions options,
+            Predicate<NodeId> isFull,
             List<NodeId> asked,
             List<Reply.Page> earlierPages) {
         this.ring = ring;
         this.options = options;
+        this.isFull = isFull;
         this.open = new TreeSet<>(asked);
         this.earlierPages = earlierPages;
     }
@@ -81,7 +88,7 @@ final class ListRound {
         open.remove(from);
         pages.put(from, reply.page());
         if (!reply.copying() && (reply.synchronised() || options.mode() != QuorumMode.STRICT)) {
-            complete.add(from);
+            withAllData.add(from);
         }
     }
 
@@ -92,6 +99,9 @@ final class ListRound {
 
     /** A round fails only when no node can answer any more, so that the refusal counts them all. */
     VoteCount.State state() {
+        if (!open.isEmpty() && (options.complete() || needsFullOwner())) {
+            return VoteCount.State.PENDING;
+        }
         if (pages.size() == ring.nodes().size()
                 || (answered() >= options.quorum() && !mayMissHints())) {
             return VoteCount.State.REACHED;
@@ -104,16 +114,40 @@ final class ListRound {
         return earlierPages.isEmpty() && answered() < options.quorum();
     }
 
+    /** Returns the pages of this round, and of those before it. */
     List<Reply.Page> pages() {
-        return List.copyOf(pages.values());
+        List<Reply.Page> all = new ArrayList<>(earlierPages);
+        all.addAll(pages.values());
+        return all;
+    }
+
+    /** Returns the members that have sent no page. */
+    List<NodeId> unheard() {
+        return ring.nodes().stream().filter(node -> !pages.containsKey(node)).toList();
+    }
+
+    private boolean needsFullOwner() {
+        return !withAllData.stream().allMatch(this::canDecide)
+                && fewestOwners(this::canDecide) < options.quorum();
+    }
+
+    /** A complete list has seen the hints that a full owner lacks, and a strict one needs none. */
+    private boolean canDecide(NodeId node) {
+        return withAllData.contains(node)
+                && (options.complete()
+                        || options.mode() == QuorumMode.STRICT
+                        || !isFull.test(node));
     }
 
     /** Returns the number of answers that count, for the partition with the fewest. */
     int answered() {
+        return fewestOwners(withAllData::contains);
+    }
+
+    private int fewestOwners(Predicate<NodeId> counts) {
         return (int)
                 ring.preferenceLists().stream()
-                        .mapToLong(
-                                list -> list.owners().stream().filter(complete::contains).count())
+                        .mapToLong(list -> list.owners().stream().filter(counts).count())
                         .min()
                         .orElse(0);
     }
@@ -122,7 +156,7 @@ final class ListRound {
     String whyFailed() {
         Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
         for (NodeId node : ring.nodes()) {
-            if (!complete.contains(node)) {
+            if (!withAllData.contains(node)) {
                 nodesByCause
                         .computeIfAbsent(causeOf(node), _ -> new ArrayList<>())
                         .add(node.value());
@@ -204,33 +238,38 @@ final class ListRound {
     /** Takes the entries of a key from all pages, and compares those of its owners. */
     private Candidate take(Key key, List<Cursor> cursors) {
         PreferenceList nodes = ring.preferenceList(key);
-        PageEntry any = null;
+        PageEntry newest = null;
         PageEntry ofOwners = null;
         NodeId owner = null;
-        int completeOwners = 0;
+        int decidingOwners = 0;
         boolean alike = true;
         int largestBytes = 0;
         for (Cursor cursor : cursors) {
             PageEntry entry = cursor.take(key);
-            any = entry == null ? any : entry;
+            if (entry != null
+                    && (newest == null || entry.version().isNewerThan(newest.version()))) {
+                newest = entry;
+            }
             largestBytes = Math.max(largestBytes, entry == null ? 0 : entry.valueBytes());
             if (cursor.node != null && nodes.isOwner(cursor.node)) {
                 ofOwners = ofOwners == null ? entry : ofOwners;
                 owner = cursor.node;
-                completeOwners += complete.contains(owner) ? 1 : 0;
+                decidingOwners += canDecide(owner) ? 1 : 0;
                 alike &= entry != null && entry.equals(ofOwners);
             }
         }
-        return new Candidate(
-                Objects.requireNonNull(ofOwners == null ? any : ofOwners),
-                alike && completeOwners >= options.quorum() ? owner : null,
-                largestBytes);
+        PageEntry entry = Objects.requireNonNull(ofOwners == null ? newest : ofOwners);
+        boolean agreed =
+                alike
+                        && decidingOwners >= options.quorum()
+                        && entry.version().equals(Objects.requireNonNull(newest).version());
+        return new Candidate(entry, agreed ? owner : null, largestBytes);
     }
 
     /** A position in the page of one node. */
     private static final class Cursor {
 
-        /** Null for a page of the first round, which only adds candidates. */
+        /** Null for a page of an earlier round, which only adds candidates. */
         private final @Nullable NodeId node;
 
         private final Reply.Page page;

@@ -52,6 +52,20 @@ final class PageRequester {
                 });
     }
 
+    /** Asks for the cells in transit. An older release lists all its values instead. */
+    void askInTransit(NodeId node, Request.ListKeys request, Consumer<Reply> done) {
+        send(
+                node,
+                new Request.ListInTransit(request),
+                reply -> {
+                    if (reply.isUnknownRequest()) {
+                        ask(node, request, done);
+                    } else {
+                        done.accept(reply);
+                    }
+                });
+    }
+
     private void scan(NodeId node, Request.ListKeys request, Reply progress, Consumer<Reply> done) {
         // The first release does not know the question, and moves no data while it runs.
         if (!(progress instanceof Reply.SharedRing || progress.isUnknownRequest())) {

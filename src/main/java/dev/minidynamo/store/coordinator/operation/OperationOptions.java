@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     may have (P2), and at which a line of a batch may start
  * @param tentative whether the request gives up as soon as memory is short for what it reads,
  *     because its {@link BatchOperation} will repeat it
+ * @param complete whether a read or a list hears every member that is up, so that it finds each
+ *     acknowledged write (P16)
  */
 public record OperationOptions(
         int quorum,
@@ -24,7 +26,8 @@ public record OperationOptions(
         @Nullable Siblings context,
         boolean repairs,
         long deadlineMillis,
-        boolean tentative) {
+        boolean tentative,
+        boolean complete) {
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -35,7 +38,7 @@ public record OperationOptions(
             @Nullable Siblings context,
             boolean repairs,
             long deadlineMillis) {
-        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false);
+        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, false);
     }
 
     public OperationOptions(
@@ -58,17 +61,22 @@ public record OperationOptions(
 
     public OperationOptions withContext(@Nullable Siblings read) {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, tentative);
+                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, tentative, complete);
     }
 
     public OperationOptions withDeadline(long millis) {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, context, repairs, millis, tentative);
+                quorum, mode, timeoutMillis, context, repairs, millis, tentative, complete);
     }
 
     public OperationOptions asTentative() {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, true);
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, true, complete);
+    }
+
+    public OperationOptions withComplete(boolean hearsAll) {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, tentative, hearsAll);
     }
 
     public boolean hasDeadline() {

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator.operation;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,26 @@ public sealed interface ReadOutcome {
     /** Returns what each node answered when it was asked for its copy. */
     default List<ReplicaAnswer> replicas() {
         return rounds().asked().replicas();
+    }
+
+    /**
+     * Returns the nodes that have not answered. For a complete read, they may hold a newer write.
+     */
+    default List<NodeId> unheard() {
+        return replicas().stream()
+                .filter(node -> !node.answer().isAnswer())
+                .map(ReplicaAnswer::node)
+                .toList();
+    }
+
+    /** Returns the newest cell that was read, even if it has no value, or null. */
+    default @Nullable Cell newest() {
+        return switch (this) {
+            case Value value -> value.cell();
+            case Several several -> several.held();
+            case NotFound nothing -> nothing.winner();
+            case Unavailable _ -> null;
+        };
     }
 
     /** Whether the read has failed, and a node was too busy or had no memory for it. */

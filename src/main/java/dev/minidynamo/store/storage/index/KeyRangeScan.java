@@ -97,8 +97,11 @@ public final class KeyRangeScan {
                 newest = index.entry(slot);
             }
         }
+        return pageEntryOf(Objects.requireNonNull(newest));
+    }
+
+    static Reply.PageEntry pageEntryOf(IndexEntry entry) {
         // 0, because a delete takes effect at once, even if its timestamp is in the future.
-        return Objects.requireNonNull(newest)
-                .entry(newest.tombstone() ? 0 : newest.deadSinceMillis());
+        return entry.entry(entry.tombstone() ? 0 : entry.deadSinceMillis());
     }
 }

@@ -46,6 +46,10 @@ public final class DiskSpaceReserve {
     private final Disk disk;
     private final String path;
     private boolean spaceShort;
+
+    /** The monotonic time at which a check has last found room again. */
+    private long roomSinceMillis = Long.MIN_VALUE / 2;
+
     private boolean nearlyFull;
     private boolean measuring;
     private boolean probing;
@@ -88,6 +92,14 @@ public final class DiskSpaceReserve {
 
     public boolean isShort() {
         return spaceShort;
+    }
+
+    /**
+     * Whether the disk is full, or was so at one of the last checks. A disk with room for only a
+     * few records takes them after each check, and is full again a moment later.
+     */
+    public boolean wasShortLately() {
+        return spaceShort || environment.clock().monotonicMillis() - roomSinceMillis < PROBE_MILLIS;
     }
 
     public long bytes() {
@@ -209,6 +221,9 @@ public final class DiskSpaceReserve {
 
     private void onProbed(boolean hasRoom) {
         probing = false;
+        if (spaceShort && hasRoom) {
+            roomSinceMillis = environment.clock().monotonicMillis();
+        }
         spaceShort = !hasRoom;
         released &= !hasRoom;
         if (!hasRoom) {

@@ -67,7 +67,8 @@ public final class BulkPlanGenerator {
         List<PlanStep> changes =
                 steps.stream().filter(step -> !(step instanceof PlanStep.Request)).toList();
         for (int i = 10 + random.nextInt(30); i > 0; i--) {
-            steps.add(listing(moment(changes), random.nextInt(spec.nodes())));
+            steps.add(
+                    listing(moment(changes), random.nextInt(spec.nodes()), /* complete= */ false));
         }
         for (int i = random.nextInt(8); i > 0; i--) {
             steps.add(batch(moment(changes), mayWrite));
@@ -79,6 +80,9 @@ public final class BulkPlanGenerator {
             for (int i = random.nextInt(4); i > 0; i--) {
                 addListOfALateOwner(steps, random.nextInt((int) spec.activeMillis() - 500));
             }
+        }
+        for (int i = 2 + random.nextInt(4); i > 0; i--) {
+            steps.add(listing(moment(changes), random.nextInt(spec.nodes()), /* complete= */ true));
         }
     }
 
@@ -95,7 +99,7 @@ public final class BulkPlanGenerator {
         steps.add(line(atMillis, Verb.PUT, writer, key, strict(), 20));
         steps.add(new PlanStep.Fault(atMillis + 200, FaultKind.SLOW_LINK, writer, late, 50, 800));
         steps.add(line(atMillis + 200, writingVerb(), writer, key, strict(), 20));
-        steps.add(listing(atMillis + 260 + random.nextInt(200), late));
+        steps.add(listing(atMillis + 260 + random.nextInt(200), late, /* complete= */ false));
     }
 
     /**
@@ -161,7 +165,7 @@ public final class BulkPlanGenerator {
         return Math.min(spec.activeMillis(), from + random.nextInt(3_000));
     }
 
-    private PlanStep listing(long atMillis, int node) {
+    private PlanStep listing(long atMillis, int node, boolean complete) {
         int limit = Math.max(1, spec.keys() / (1 + random.nextInt(4))) + random.nextInt(2);
         return new PlanStep.Listing(
                 atMillis,
@@ -173,7 +177,8 @@ public final class BulkPlanGenerator {
                 limit,
                 strict(),
                 random.nextInt(4) == 0 ? 1 + random.nextInt(spec.n()) : 0,
-                /* withValues= */ random.nextInt(3) == 0);
+                /* withValues= */ random.nextInt(3) == 0,
+                complete);
     }
 
     /** Returns a key, a text between two keys, or usually no bound. */

@@ -29,6 +29,7 @@ public final class UnequalNodesPlanGenerator {
 
     private static final int LASTING_VALUE_BYTES = 800;
     private static final int KEYS = 120;
+    private static final int EXPORTS = 3;
 
     /** The time by which the nodes have met. */
     private static final int BEGIN_MILLIS = 4_000;
@@ -56,6 +57,7 @@ public final class UnequalNodesPlanGenerator {
         UnequalNodesPlanGenerator generator = new UnequalNodesPlanGenerator(seed, faultKinds);
         generator.addRequests();
         generator.addFaults();
+        generator.addExports();
         generator.steps.sort(Comparator.comparingLong(PlanStep::atMillis));
         return new SimulationPlan(seed, generator.spec(), generator.steps);
     }
@@ -136,6 +138,26 @@ public final class UnequalNodesPlanGenerator {
                 random.nextInt(nodes),
                 500,
                 0);
+    }
+
+    /** Lists all keys while hints wait for full nodes. */
+    private void addExports() {
+        for (int i = 0; i < EXPORTS; i++) {
+            long at = BEGIN_MILLIS + random.nextInt(FLOW_MILLIS);
+            steps.add(
+                    new PlanStep.Listing(
+                            at,
+                            random.nextInt(nodes),
+                            /* prefix= */ "",
+                            /* start= */ "",
+                            /* end= */ "",
+                            /* reverse= */ false,
+                            KEYS,
+                            /* strict= */ false,
+                            /* quorum= */ 0,
+                            /* withValues= */ true,
+                            /* complete= */ true));
+        }
     }
 
     private void request(long at, Verb verb, int key, int bytes, long ttlMillis) {

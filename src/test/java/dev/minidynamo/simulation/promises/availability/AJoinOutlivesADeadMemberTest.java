@@ -40,7 +40,8 @@ class AJoinOutlivesADeadMemberTest {
         int failed = 0;
         for (int key = 0; key < KEYS; key++) {
             int at = 1 + key % 2;
-            boolean written = story.put(at, key(key), w(2, mode)) instanceof WriteOutcome.Written;
+            boolean written =
+                    story.tryPut(at, key(key), w(2, mode)) instanceof WriteOutcome.Written;
             boolean read = story.get(at, key(key), r(2, mode)) instanceof ReadOutcome.Value;
             failed += written && read ? 0 : 1;
         }

@@ -42,7 +42,7 @@ class AQuorumIsEnoughTest {
     void aStrictReadNeedsNoMoreThanItsQuorum() {
         Story story = Story.ofNodes(3).withoutAntiEntropy().start();
         Key key = key(0);
-        assertThat(story.put(N1, key, w(2, STRICT))).isWritten();
+        story.put(N1, key, w(2, STRICT));
         story.killFor(N3, seconds(100));
         story.waitFor(seconds(5));
         assertThat(story.get(N2, key, r(2, STRICT))).isFound();
@@ -68,7 +68,7 @@ class AQuorumIsEnoughTest {
         story.killFor(order.get(0), seconds(100));
         story.disk(order.get(3)).setSyncMillis(hours(1));
         story.waitFor(seconds(3));
-        assertThat(story.put(order.get(1), key(0), w(3))).isWritten();
+        story.put(order.get(1), key(0), w(3));
     }
 
     @Test
@@ -82,7 +82,7 @@ class AQuorumIsEnoughTest {
         story.cut(order.get(1), order.get(3));
         story.waitUntil(
                 () -> livenessAt(story, order.get(1), overdue) == Liveness.SUSPECT, seconds(3));
-        WriteOutcome outcome = story.put(order.get(1), key(0), w(3));
+        WriteOutcome outcome = story.tryPut(order.get(1), key(0), w(3));
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         WriteOutcome.Written.class,
@@ -109,7 +109,7 @@ class AQuorumIsEnoughTest {
     void twoConnectedOwnersServeStrictRequests(int lateMillis) {
         Story story = Story.ofNodes(3).start();
         Key key = key(0);
-        assertThat(story.put(N1, key, w(2, STRICT))).isWritten();
+        story.put(N1, key, w(2, STRICT));
         story.kill(N3);
         story.waitFor(seconds(3));
 

@@ -55,7 +55,7 @@ class RequestsGoOnWhileTheRingChangesTest {
 
     private void writeAll() {
         for (int key = 0; key < KEYS; key++) {
-            assertThat(story.put(key % 3, key(key), w(2, STRICT))).isWritten();
+            story.put(key % 3, key(key), w(2, STRICT));
         }
     }
 
@@ -127,7 +127,8 @@ class RequestsGoOnWhileTheRingChangesTest {
         readAll(N2, N3, N4);
         story.waitFor(seconds(12));
         assertThat(story.node(N1).gossip().isMember()).isFalse();
-        assertThat(story.put(N1, key(0), w(2, STRICT))).isNotInstanceOf(WriteOutcome.Written.class);
+        assertThat(story.tryPut(N1, key(0), w(2, STRICT)))
+                .isNotInstanceOf(WriteOutcome.Written.class);
         readAll(N2, N3, N4);
     }
 
@@ -291,7 +292,7 @@ class RequestsGoOnWhileTheRingChangesTest {
         story.changeRing(N1, joining(N4));
         for (int i = 0; i < 60; i++) {
             Key key = key(i % KEYS);
-            WriteOutcome put = story.put(i % 4, key, w(2, STRICT));
+            WriteOutcome put = story.tryPut(i % 4, key, w(2, STRICT));
             assertThat(put).isWritten();
             ReadOutcome get = story.get((i + 1) % 4, key, r(2, STRICT));
             assertThat(get)

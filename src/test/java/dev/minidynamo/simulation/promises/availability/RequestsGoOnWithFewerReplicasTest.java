@@ -42,7 +42,7 @@ class RequestsGoOnWithFewerReplicasTest {
         story.waitUntil(this::allHaveTheNewRing, seconds(30));
 
         assertThat(story.get(N1, key(0), r(2, STRICT))).isFound();
-        assertThat(story.put(N2, key(1), w(2, STRICT))).isWritten();
+        story.put(N2, key(1), w(2, STRICT));
         assertThat(copiesToHandOver()).isPositive();
         story.waitUntil(() -> copiesToHandOver() == 0, seconds(30));
     }

@@ -56,35 +56,35 @@ class AnUnstoredWriteReplacesNothingTest {
 
     @Test
     void aRefusedWriteReplacesNothing() {
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         Siblings context = held().context();
-        assertThat(story.put(N2, cart, "x".repeat(600_000), w(2))).isWritten();
+        story.put(N2, cart, "x".repeat(600_000), w(2));
         story.waitFor(seconds(1));
-        assertThat(story.put(N1, cart, "y".repeat(600_000), w(2).withContext(context)))
+        assertThat(story.tryPut(N1, cart, "y".repeat(600_000), w(2).withContext(context)))
                 .isInstanceOf(WriteOutcome.Conflict.class);
-        assertThat(story.put(N1, cart, "bread", w(2))).isWritten();
+        story.put(N1, cart, "bread", w(2));
         story.waitFor(seconds(3));
         assertThat(values()).contains("milk", "bread");
     }
 
     @Test
     void aWriteThatNobodyStoredReplacesNothingAfterPruning() {
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         Siblings context = held().context();
         for (int i = 0; i < 17; i++) {
-            assertThat(story.put(N1, cart, "t" + i, w(2))).isWritten();
+            story.put(N1, cart, "t" + i, w(2));
         }
         fillDisks(N1, N2, N3);
-        assertThat(story.put(N1, cart, "cake", w(2).withContext(context)))
+        assertThat(story.tryPut(N1, cart, "cake", w(2).withContext(context)))
                 .isInstanceOf(WriteOutcome.DiskFull.class);
         story.waitFor(seconds(1));
         story.nodes().forEach(story::freeDisk);
         story.waitFor(seconds(3));
-        assertThat(story.put(N2, cart, "tea", w(2))).isWritten();
+        story.put(N2, cart, "tea", w(2));
         story.waitFor(seconds(25));
         assertThat(held().seen()).isEmpty();
         assertThat(values()).contains("milk").doesNotContain("cake");
-        assertThat(story.put(N1, cart, "bread", w(2))).isWritten();
+        story.put(N1, cart, "bread", w(2));
         story.waitFor(seconds(3));
         assertThat(values()).as("after bread").contains("milk", "bread");
     }

@@ -72,15 +72,16 @@ class CartsOutliveBadDisksAndJoinsTest {
         story = Story.ofNodes(3).start();
         story.killFor(N2, seconds(12)); // its hints get too old
         story.waitFor(seconds(3));
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         story.waitFor(seconds(8.5));
         if (damaged) {
             story.damageDisk(N1, disk -> assertThat(damage(disk, "milk")).isTrue());
         }
         story.waitUntil(() -> story.isUp(N2), seconds(5));
         story.waitUntil(
-                () -> story.put(N2, cart, "tea", w(2)) instanceof WriteOutcome.Written, seconds(5));
-        assertThat(story.put(N1, cart, "bread", w(2))).isWritten();
+                () -> story.tryPut(N2, cart, "tea", w(2)) instanceof WriteOutcome.Written,
+                seconds(5));
+        story.put(N1, cart, "bread", w(2));
         story.waitFor(seconds(20));
         assertThat(read(N3)).contains("milk", "bread");
     }
@@ -125,7 +126,7 @@ class CartsOutliveBadDisksAndJoinsTest {
     private void fill(String what, List<Integer> order) {
         if (what.equals("cart")) {
             for (int i = 0; i < 100; i++) {
-                assertThat(story.put(order.getFirst(), cart, "thing " + i, w(2))).isWritten();
+                story.put(order.getFirst(), cart, "thing " + i, w(2));
             }
             return;
         }
@@ -143,13 +144,13 @@ class CartsOutliveBadDisksAndJoinsTest {
         story = Story.ofNodes(3).start();
         Siblings[] contexts = new Siblings[12];
         for (int i = 0; i < contexts.length; i++) {
-            assertThat(story.put(N1, cart, "thing " + i, w(2))).isWritten();
+            story.put(N1, cart, "thing " + i, w(2));
             contexts[i] = held(N1).context();
         }
         List<WriteOutcome> outcomes =
                 IntStream.range(0, contexts.length)
                         .mapToObj(i ->
-                                story.put(
+                                story.tryPut(
                                         N1,
                                         cart,
                                         Character.toString('a' + i).repeat(MEGABYTE),
@@ -158,8 +159,7 @@ class CartsOutliveBadDisksAndJoinsTest {
         assertThat(outcomes.getFirst()).isWritten();
         assertThat(outcomes.subList(1, 11))
                 .allMatch(outcome -> outcome instanceof WriteOutcome.Conflict);
-        assertThat(story.put(N2, cart, "x".repeat(MEGABYTE), w(2).withContext(held(N2).context())))
-                .isWritten();
+        story.put(N2, cart, "x".repeat(MEGABYTE), w(2).withContext(held(N2).context()));
         assertThat(held(N3).valueBytes()).isEqualTo(MEGABYTE);
         String[] compacted = {""};
         story.node(N1).store().upkeep().compact(outcome -> compacted[0] = outcome);
@@ -172,10 +172,10 @@ class CartsOutliveBadDisksAndJoinsTest {
     void equalValuesDoNotFillACart(int times, int bytes) {
         story = Story.ofNodes(7).start();
         for (int i = 0; i < times; i++) {
-            assertThat(story.put(i % 7, cart, "m".repeat(bytes), w(2))).isWritten();
+            story.put(i % 7, cart, "m".repeat(bytes), w(2));
         }
 
-        assertThat(story.put(N1, cart, "bread", w(2))).isWritten();
+        story.put(N1, cart, "bread", w(2));
 
         assertThat(held(N2).shownAt(0)).extracting(Cell.Live::valueBytes).containsExactly(bytes, 5);
     }
@@ -205,8 +205,7 @@ class CartsOutliveBadDisksAndJoinsTest {
         story.waitUntil(put::hasArrived, seconds(3));
         assertThat(put.answer()).isWritten();
         int reader = owners.get(2);
-        assertThat(story.put(reader, cart, "bread", w(2).withContext(held(reader).context())))
-                .isWritten();
+        story.put(reader, cart, "bread", w(2).withContext(held(reader).context()));
         story.waitFor(seconds(20));
         assertThat(held(reader).values()).extracting(Cell.Live::value).hasSize(1);
     }

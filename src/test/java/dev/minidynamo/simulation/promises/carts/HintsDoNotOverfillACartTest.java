@@ -37,7 +37,7 @@ class HintsDoNotOverfillACartTest {
 
     private List<WriteOutcome> write(int times, IntFunction<String> text) {
         return IntStream.range(0, times)
-                .mapToObj(i -> story.put(coordinator, cart, text.apply(i), w(2)))
+                .mapToObj(i -> story.tryPut(coordinator, cart, text.apply(i), w(2)))
                 .toList();
     }
 
@@ -85,8 +85,7 @@ class HintsDoNotOverfillACartTest {
 
         Siblings context = null;
         for (int i = 0; i < 300; i++) {
-            assertThat(story.put(coordinator, cart, "t" + i, w(2).withContext(context)))
-                    .isWritten();
+            story.put(coordinator, cart, "t" + i, w(2).withContext(context));
             context = story.getCart(coordinator, cart, r(2)).context();
         }
     }

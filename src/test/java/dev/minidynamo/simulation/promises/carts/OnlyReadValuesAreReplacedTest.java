@@ -73,9 +73,8 @@ class OnlyReadValuesAreReplacedTest {
         story = Story.ofNodes(3).start();
         story.cut(N1, N2);
         story.cut(N1, N3);
-        assertThat(story.put(N2, cart, "milk", w(2).withContext(fails(N1, "milk", null))))
-                .isWritten();
-        assertThat(story.put(N2, cart, "bread", w(2).withContext(context(N2)))).isWritten();
+        story.put(N2, cart, "milk", w(2).withContext(fails(N1, "milk", null)));
+        story.put(N2, cart, "bread", w(2).withContext(context(N2)));
         story.reconnect(N1, N2);
         story.reconnect(N1, N3);
         story.waitFor(seconds(20));
@@ -86,14 +85,13 @@ class OnlyReadValuesAreReplacedTest {
     @Tag("slow")
     void aFailedWriteIsRepeatedWithTheContextOfItsAnswer() {
         story = Story.ofNodes(3).start();
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         story.waitFor(seconds(1));
         Siblings seen = context(N1);
         story.cut(N1, N2);
         story.cut(N1, N3);
-        assertThat(story.put(N2, cart, "bread", w(2).withContext(fails(N1, "bread", seen))))
-                .isWritten();
-        assertThat(story.put(N2, cart, "tea", w(2).withContext(context(N2)))).isWritten();
+        story.put(N2, cart, "bread", w(2).withContext(fails(N1, "bread", seen)));
+        story.put(N2, cart, "tea", w(2).withContext(context(N2)));
         story.reconnect(N1, N2);
         story.reconnect(N1, N3);
         story.waitFor(seconds(20));
@@ -102,7 +100,7 @@ class OnlyReadValuesAreReplacedTest {
 
     /** The context that a write is answered with for which too few replicas can be reached. */
     private Siblings fails(int at, String text, Siblings context) {
-        WriteOutcome outcome = story.put(at, cart, text, w(2).withContext(context));
+        WriteOutcome outcome = story.tryPut(at, cart, text, w(2).withContext(context));
         assertThat(outcome).isIndeterminate();
         return ((WriteOutcome.Indeterminate) outcome).repeatWith();
     }
@@ -111,17 +109,16 @@ class OnlyReadValuesAreReplacedTest {
     @Tag("slow")
     void aWriteIsRepeatedSafelyBesideAValueThatItsClientHasNotSeen() {
         story = Story.ofNodes(3).start();
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         story.waitFor(seconds(1));
         Siblings seen = context(N1);
-        assertThat(story.put(N1, cart, "tea", w(2))).isWritten();
+        story.put(N1, cart, "tea", w(2));
         story.waitFor(seconds(1));
         story.cut(N1, N2);
         story.cut(N1, N3);
-        assertThat(story.put(N2, cart, "bread", w(2).withContext(fails(N1, "bread", seen))))
-                .isWritten();
+        story.put(N2, cart, "bread", w(2).withContext(fails(N1, "bread", seen)));
         assertThat(read(N2)).containsExactly("tea", "bread");
-        assertThat(story.put(N2, cart, "jam", w(2).withContext(context(N2)))).isWritten();
+        story.put(N2, cart, "jam", w(2).withContext(context(N2)));
         story.reconnect(N1, N2);
         story.reconnect(N1, N3);
         story.waitFor(seconds(20));
@@ -132,12 +129,12 @@ class OnlyReadValuesAreReplacedTest {
     @Tag("slow")
     void anAcknowledgedValueOutlivesTheFailedWriteOfTheSameValue() {
         story = Story.ofNodes(3).start();
-        assertThat(story.put(N2, cart, "milk", w(2))).isWritten();
+        story.put(N2, cart, "milk", w(2));
         story.waitFor(seconds(2));
         story.cut(N1, N2);
         story.cut(N1, N3);
         Siblings again = fails(N1, "milk", null);
-        assertThat(story.put(N2, cart, "tea", w(2).withContext(again))).isWritten();
+        story.put(N2, cart, "tea", w(2).withContext(again));
         story.reconnect(N1, N2);
         story.reconnect(N1, N3);
         story.waitFor(seconds(20));
@@ -156,7 +153,7 @@ class OnlyReadValuesAreReplacedTest {
             story.waitFor(seconds(2));
             // A write that a full cart has refused leaves a chain that is not continued either.
             assertThat(context(N1).seen()).hasSizeLessThanOrEqualTo(200 + 50 * round);
-            assertThat(story.put(N2, cart, "merged", w(2).withContext(context(N1)))).isWritten();
+            story.put(N2, cart, "merged", w(2).withContext(context(N1)));
             story.killFor(round % 3, millis(100));
             story.waitFor(seconds(4));
         }
@@ -166,7 +163,7 @@ class OnlyReadValuesAreReplacedTest {
     @Tag("slow")
     void aClientMergesWhatItHasReadHoweverMuchElseThereIs() {
         story = Story.ofNodes(3).start();
-        assertThat(story.put(N1, cart, "milk", w(2))).isWritten();
+        story.put(N1, cart, "milk", w(2));
         story.waitFor(seconds(1));
         Siblings seen = context(N1);
         for (int node = 0; node < 3; node++) {
@@ -176,9 +173,9 @@ class OnlyReadValuesAreReplacedTest {
             story.waitFor(node == 2 ? 5_000 : 5);
         }
         assertThat(read(N1)).hasSizeGreaterThan(100);
-        assertThat(story.put(N1, cart, "tea", w(2))).isInstanceOf(WriteOutcome.Conflict.class);
-        assertThat(story.put(N1, cart, "no milk", w(2).withContext(seen))).isWritten();
-        assertThat(story.put(N1, cart, "all", w(2).withContext(context(N1)))).isWritten();
+        assertThat(story.tryPut(N1, cart, "tea", w(2))).isInstanceOf(WriteOutcome.Conflict.class);
+        story.put(N1, cart, "no milk", w(2).withContext(seen));
+        story.put(N1, cart, "all", w(2).withContext(context(N1)));
         assertThat(read(N2)).containsExactly("all");
     }
 
@@ -193,13 +190,11 @@ class OnlyReadValuesAreReplacedTest {
                 story.waitFor(seconds(5));
                 for (int i = 0; i < 50; i++) {
                     long before = story.now();
-                    assertThat(
-                                    story.put(
-                                            coordinator,
-                                            cart,
-                                            "milk " + i,
-                                            w(2).withContext(i == 0 ? null : context(coordinator))))
-                            .isWritten();
+                    story.put(
+                            coordinator,
+                            cart,
+                            "milk " + i,
+                            w(2).withContext(i == 0 ? null : context(coordinator)));
                     assertThat(story.now() - before).isLessThan(50);
                 }
                 story.delayMessages(owner, coordinator, 0);
@@ -219,14 +214,8 @@ class OnlyReadValuesAreReplacedTest {
         for (int owner = 0; owner < 4; owner++) {
             if (owner != coordinator) {
                 story.pauseFor(owner, seconds(1));
-                assertThat(story.put(coordinator, cart, "milk", w(2))).isWritten();
-                assertThat(
-                                story.put(
-                                        coordinator,
-                                        cart,
-                                        "bread",
-                                        w(2).withContext(context(coordinator))))
-                        .isWritten();
+                story.put(coordinator, cart, "milk", w(2));
+                story.put(coordinator, cart, "bread", w(2).withContext(context(coordinator)));
                 story.waitFor(seconds(10));
                 assertThat(read(coordinator)).containsExactly("bread");
             }
@@ -245,9 +234,9 @@ class OnlyReadValuesAreReplacedTest {
         story.nodes().forEach(story::pauseHints);
         story.cut(N3, N1);
         story.cut(N3, N2);
-        assertThat(story.put(N3, cart, w(1))).isWritten();
+        story.put(N3, cart, w(1));
         story.waitFor(millis(10));
-        assertThat(story.put(N1, cart, "bread", w(2))).isWritten();
+        story.put(N1, cart, "bread", w(2));
         story.reconnect(N3, N1);
         story.reconnect(N3, N2);
         story.waitFor(3 * SimNodeOptions.graceMillis(SimClusterSpec.Comparison.NEVER));
@@ -266,7 +255,7 @@ class OnlyReadValuesAreReplacedTest {
     void equalValuesAreReplacedOnlyInAFullCart(int times, String left) {
         story = Story.ofNodes(3).start();
         for (int i = 0; i < times; i++) {
-            assertThat(story.put(N2, cart, "milk", w(2))).isWritten();
+            story.put(N2, cart, "milk", w(2));
         }
         story.waitFor(seconds(2));
         story.cut(N1, N2);
@@ -274,9 +263,9 @@ class OnlyReadValuesAreReplacedTest {
         if (times == SiblingLimits.DEFAULT.maxValues()) {
             story.mayBreak("S1", "this is the exception of P14 for a full cart");
         }
-        WriteOutcome failed = story.put(N1, cart, "milk", w(2));
+        WriteOutcome failed = story.tryPut(N1, cart, "milk", w(2));
         Siblings again = ((WriteOutcome.Indeterminate) failed).repeatWith();
-        assertThat(story.put(N2, cart, "tea", w(2).withContext(again))).isWritten();
+        story.put(N2, cart, "tea", w(2).withContext(again));
         story.reconnect(N1, N2);
         story.reconnect(N1, N3);
         story.waitFor(seconds(20));
@@ -310,9 +299,9 @@ class OnlyReadValuesAreReplacedTest {
         });
         story.cut(owners, fallbacks);
         story.waitFor(seconds(4));
-        assertThat(story.put(fallbacks.getFirst(), cart, "milk", w(2))).isWritten();
+        story.put(fallbacks.getFirst(), cart, "milk", w(2));
         story.waitFor(seconds(2));
-        assertThat(story.put(first, cart, "bread", w(2))).isWritten();
+        story.put(first, cart, "bread", w(2));
         story.waitFor(seconds(16)); // quiet for long enough
 
         // The hints wait, as they do behind many others, until the next pass begins.

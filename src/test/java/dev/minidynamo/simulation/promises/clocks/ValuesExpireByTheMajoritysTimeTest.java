@@ -37,7 +37,7 @@ class ValuesExpireByTheMajoritysTimeTest {
 
     private void put(Key key, long ttlMillis) {
         ValueToWrite value = expiring(bytes(3), ttlMillis);
-        assertThat(story.put(N1, key, value, w(3, STRICT))).isWritten();
+        story.put(N1, key, value, w(3, STRICT));
     }
 
     private List<Key> list(int at) {

@@ -49,7 +49,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
     private static void isWritableEverywhere(Story story, Key key) {
         for (int at = 0; at < story.nodes().size(); at++) {
             for (QuorumMode mode : QuorumMode.values()) {
-                Version last = written(story.put(at, key, w(2, mode)));
+                Version last = written(story.tryPut(at, key, w(2, mode)));
                 for (int reader = 0; reader < story.nodes().size(); reader++) {
                     assertThat(story.get(reader, key, r(2, STRICT)))
                             .isInstanceOfSatisfying(
@@ -68,7 +68,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.moveAllClocks(aheadMillis);
         story.startAll();
         story.waitFor(seconds(6));
-        written(story.put(N1, key(0), w(2)));
+        written(story.tryPut(N1, key(0), w(2)));
         for (int restart = 0; restart < 2; restart++) {
             story.killAllFor(millis(100));
             if (restart == 0) {
@@ -87,7 +87,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.moveAllClocks(TEN_MINUTES);
         story.startAll();
         story.waitFor(seconds(6));
-        written(story.put(N1, key(0), w(2)));
+        written(story.tryPut(N1, key(0), w(2)));
         for (int node : story.nodes()) {
             story.moveClock(node, -TEN_MINUTES);
             story.waitFor(seconds(2));
@@ -105,7 +105,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.start(first);
         story.start(second);
         story.waitFor(seconds(15));
-        Version early = written(story.put(first, key(0), w(2)));
+        Version early = written(story.tryPut(first, key(0), w(2)));
         story.moveAllClocks(-YEAR);
         story.killAllFor(millis(100));
         story.waitFor(seconds(6));
@@ -122,7 +122,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.moveAllClocks(YEAR);
         story.startAll();
         story.waitFor(seconds(6));
-        written(story.put(N1, key(0), w(2)));
+        written(story.tryPut(N1, key(0), w(2)));
         story.moveAllClocks(-YEAR);
         story.waitFor(seconds(3));
         return story;
@@ -171,7 +171,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
                     story.pauseHints(node);
                 });
         story.cut(N1, N3);
-        Version last = written(story.put(N1, key(0), w(2)));
+        Version last = written(story.tryPut(N1, key(0), w(2)));
         story.reconnect(N1, N3);
         story.waitFor(seconds(5));
         assertThat(story.versionAt(N3, key(0))).isLessThan(last);
@@ -184,8 +184,8 @@ class WritesGoOnAfterClocksAreSetBackTest {
     @DisplayName("What was deleted is not listed")
     void whatWasDeletedIsNotListed() {
         Story story = afterAYearAhead();
-        written(story.put(N1, key(1), w(2)));
-        written(story.delete(N1, key(0), w(2)));
+        written(story.tryPut(N1, key(1), w(2)));
+        written(story.tryDelete(N1, key(0), w(2)));
         PendingAnswer<ListOutcome> outcome = story.clientOf(N2).list(10, r(2));
         story.waitUntil(outcome::hasArrived, seconds(2));
         assertThat(((ListOutcome.Page) outcome.answer()).entries())
@@ -205,7 +205,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.killAllFor(millis(100));
         story.waitFor(seconds(6));
         long now = story.wallMillis();
-        assertThat(written(story.put(N1, key(0), w(2))).wallMillis()).isLessThan(now + 5_000);
+        assertThat(written(story.tryPut(N1, key(0), w(2))).wallMillis()).isLessThan(now + 5_000);
     }
 
     @Test

@@ -61,7 +61,7 @@ class MembersAgreeOnOneRingTest {
     void anEmptyDiskIsFilledByThoseWhoAnswer() {
         join();
         for (int key = 0; key < 4; key++) {
-            assertThat(story.put(N1, key(key), w(2, STRICT))).isWritten();
+            story.put(N1, key(key), w(2, STRICT));
         }
         NodeId dead = id(N4);
         story.kill(N4);

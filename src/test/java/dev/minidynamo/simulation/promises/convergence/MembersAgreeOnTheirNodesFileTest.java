@@ -49,7 +49,7 @@ class MembersAgreeOnTheirNodesFileTest {
     /** Old nodes go on with new ones; every key stays where a strict read finds it. */
     private static int mostMissing(Story story, int... members) {
         for (int key = 0; key < KEYS; key++) {
-            assertThat(story.put(key % 3, key(key), w(3, STRICT))).isWritten();
+            story.put(key % 3, key(key), w(3, STRICT));
         }
         story.waitFor(seconds(3));
         story.restartAllWithMembers(members);
@@ -106,9 +106,9 @@ class MembersAgreeOnTheirNodesFileTest {
         story.restartWith(List.of(N3), nodesFile(N1, N2, N3).r(1).w(3));
         story.waitUntil(() -> isEverywhere(1, 3), seconds(20));
         story.waitUntil(() -> story.isSettled(N1, N2, N3), seconds(20));
-        assertThat(story.put(N1, KEY, w(3, STRICT)).rounds().strict()).isTrue();
+        assertThat(story.tryPut(N1, KEY, w(3, STRICT)).rounds().strict()).isTrue();
         assertThat(isStrict(N2, 1)).isTrue();
-        assertThat(story.put(N1, KEY, w(2, STRICT)).rounds().strict()).isFalse();
+        assertThat(story.tryPut(N1, KEY, w(2, STRICT)).rounds().strict()).isFalse();
     }
 
     @Test
@@ -142,7 +142,7 @@ class MembersAgreeOnTheirNodesFileTest {
     }
 
     private boolean takesStrictWrites() {
-        return story.put(N1, KEY, w(2, STRICT)) instanceof WriteOutcome.Written;
+        return story.tryPut(N1, KEY, w(2, STRICT)) instanceof WriteOutcome.Written;
     }
 
     /**

@@ -53,10 +53,10 @@ class BackupsBringNoValueBackTest {
     void aDeletedValueStaysDeletedWithAnyQuorums(int r, int w) {
         Story story = Story.ofNodes(3).r(r).w(w).start();
 
-        assertThat(story.put(N1, KEY, w(3, STRICT))).isWritten();
+        story.put(N1, KEY, w(3, STRICT));
         story.waitFor(seconds(1));
         story.snapshotNowAndRestoreAfter(N1, seconds(30));
-        assertThat(story.delete(N2, KEY, w(3))).isWritten();
+        story.delete(N2, KEY, w(3));
         story.waitFor(minutes(1));
 
         assertThat(story.get(N2, KEY, r(3, STRICT))).isMissing();
@@ -98,10 +98,10 @@ class BackupsBringNoValueBackTest {
     void aNodeThatStartsAloneFetchesNoDeletedValue(int earlierMillis) {
         Story story = Story.ofNodes(3).start();
 
-        assertThat(story.put(N1, KEY, w(3, STRICT))).isWritten();
+        story.put(N1, KEY, w(3, STRICT));
         story.waitFor(seconds(1));
         story.snapshotNowAndRestoreAfter(N1, seconds(30));
-        assertThat(story.delete(N2, KEY, w(3))).isWritten();
+        story.delete(N2, KEY, w(3));
         story.waitFor(seconds(29.5));
         assertThat(story.nodes()).allMatch(node -> story.node(node).store().queries().isEmpty());
 

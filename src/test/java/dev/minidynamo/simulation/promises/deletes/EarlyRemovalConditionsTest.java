@@ -12,6 +12,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.key;
 import static dev.minidynamo.simulation.story.StoryTerms.minutes;
 import static dev.minidynamo.simulation.story.StoryTerms.r;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.text;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,7 +93,7 @@ class EarlyRemovalConditionsTest {
     }
 
     private void putSession(Key key) {
-        assertThat(story.put(second, key, expiring(bytes(600), seconds(1)), w(2))).isWritten();
+        story.put(second, key, expiring(bytes(600), seconds(1)), w(2));
     }
 
     private Cell.Live valueOfNow() {
@@ -131,7 +132,7 @@ class EarlyRemovalConditionsTest {
         story.delete(second, key(1), w(2));
         story.waitFor(seconds(3));
         assertThat(story.node(first).reaper().advice().forDisk())
-                .isEqualTo("; delete keys, or free some space");
+                .isEqualTo("; delete keys, or free at least 1 MiB");
 
         story.waitUntil(() -> isGone(KEY), ALL_TURNS);
     }
@@ -166,12 +167,8 @@ class EarlyRemovalConditionsTest {
                 story.get(coordinator, key, r(2)) instanceof ReadOutcome.Several cart
                         ? cart.held().context()
                         : null;
-        assertThat(
-                        story.delete(
-                                coordinator,
-                                key,
-                                new OperationOptions(2, QuorumMode.SLOPPY, seconds(1), context)))
-                .isWritten();
+        story.delete(
+                coordinator, key, new OperationOptions(2, QuorumMode.SLOPPY, seconds(1), context));
     }
 
     private void deleteWhileAHintHasTheValue(Key key) {
@@ -237,6 +234,26 @@ class EarlyRemovalConditionsTest {
         delete(second, cart);
 
         assertThatTheDeadEntryStays(cart);
+    }
+
+    /** All copies have the same version, but one has another value, which expires later. */
+    @Test
+    void aCartWaitsForTheLeastAgeOfEachCopy() {
+        Key cart = cart("ann");
+        start(3);
+        List<Integer> owners = story.preferenceList(cart);
+        int last = owners.getLast();
+        long lifetime = LEAST_AGE - seconds(2);
+        story.decideFates((_, request) ->
+                request instanceof Request.Write write && write.cell().valueBytes() > 1
+                        ? RequestFate.LOST
+                        : RequestFate.SENT);
+        story.put(last, cart, expiring(text("milk"), lifetime), w(1));
+        story.put(owners.getFirst(), cart, expiring(text("t"), seconds(1)), w(3));
+
+        story.waitFor(lifetime + LEAST_AGE - seconds(2));
+        assertThat(owners).allMatch(owner -> story.holds(owner, cart));
+        story.waitUntil(() -> isGone(cart), ALL_TURNS);
     }
 
     @Test
@@ -323,9 +340,8 @@ class EarlyRemovalConditionsTest {
                 to == third && request instanceof Request.Write write && write.cell().hasValue()
                         ? RequestFate.queuedFor(seconds(4))
                         : RequestFate.SENT);
-        assertThat(story.put(second, KEY, new OperationOptions(2, QuorumMode.SLOPPY, seconds(5))))
-                .isWritten();
-        assertThat(story.delete(second, KEY, w(3))).isWritten();
+        story.put(second, KEY, new OperationOptions(2, QuorumMode.SLOPPY, seconds(5)));
+        story.delete(second, KEY, w(3));
 
         story.waitFor(seconds(5));
 
@@ -335,7 +351,7 @@ class EarlyRemovalConditionsTest {
     private void writeWhileAllClocksAreAhead() {
         story.moveAllClocks(hours(1));
         story.waitFor(seconds(5));
-        assertThat(story.put(second, key("lasting"), w(3))).isWritten();
+        story.put(second, key("lasting"), w(3));
         story.nodes().forEach(story::correctClock);
         story.waitFor(seconds(5));
     }

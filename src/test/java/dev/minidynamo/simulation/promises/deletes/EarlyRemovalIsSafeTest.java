@@ -75,7 +75,7 @@ class EarlyRemovalIsSafeTest {
 
     private WriteOutcome put(String key, int bytes, long ttlMillis) {
         ValueToWrite value = new ValueToWrite(new byte[bytes], "a/b", ttlMillis);
-        return story.put(N1, Key.utf8(key), value, w(2));
+        return story.tryPut(N1, Key.utf8(key), value, w(2));
     }
 
     private void delete(Key key) {
@@ -228,7 +228,7 @@ class EarlyRemovalIsSafeTest {
         ValueToWrite value = new ValueToWrite(new byte[1], "a/b", 0);
         story.clientOf(order.getFirst()).put(KEY, value, LONGEST);
         story.waitFor(millis(100));
-        assertThat(story.delete(order.getFirst(), KEY, w(3))).isWritten();
+        story.delete(order.getFirst(), KEY, w(3));
     }
 
     @ParameterizedTest

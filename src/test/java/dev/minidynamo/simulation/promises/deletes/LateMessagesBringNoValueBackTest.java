@@ -70,7 +70,7 @@ class LateMessagesBringNoValueBackTest {
         });
         story.killFor(target, downMillis);
         story.waitFor(seconds(3));
-        assertThat(story.put(first, key, w(2))).isWritten();
+        story.put(first, key, w(2));
         PendingAnswer<WriteOutcome> deleted = story.clientOf(first).delete(key, w(2, STRICT));
         story.waitFor(downMillis + seconds(20));
 
@@ -103,13 +103,13 @@ class LateMessagesBringNoValueBackTest {
 
         story.killFor(target, downMillis);
         story.waitFor(seconds(3));
-        assertThat(story.put(order.getFirst(), key, w(2))).isWritten();
+        story.put(order.getFirst(), key, w(2));
         story.cut(fallback, target);
         story.startNewcomer(N6);
         story.waitFor(seconds(8));
         story.changeRing(N1, joining(N6));
         story.waitFor(seconds(5));
-        assertThat(story.delete(first, key, w(3))).isWritten();
+        story.delete(first, key, w(3));
         story.waitFor(GRACE + seconds(5));
 
         // The hint waits, as it does behind many others, until the next pass begins.
@@ -152,7 +152,7 @@ class LateMessagesBringNoValueBackTest {
             story.pauseFor(coordinator, GRACE + seconds(3));
         }
         story.waitFor(millis(100));
-        assertThat(story.delete(leader, key, w(2))).isWritten();
+        story.delete(leader, key, w(2));
         story.waitFor(GRACE + millis(500));
         story.delayMessages(coordinator, fallback, seconds(3.8));
         story.reconnect(coordinator, missing);

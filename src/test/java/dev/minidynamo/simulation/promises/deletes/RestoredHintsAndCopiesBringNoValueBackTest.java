@@ -39,11 +39,11 @@ class RestoredHintsAndCopiesBringNoValueBackTest {
     }
 
     private void put(int at, Key key) {
-        assertThat(story.put(at, key, w(2))).isWritten();
+        story.put(at, key, w(2));
     }
 
     private void delete(int at, Key key) {
-        assertThat(story.delete(at, key, w(3))).isWritten();
+        story.delete(at, key, w(3));
     }
 
     private void isDeleted(int at, Key key) {

@@ -61,7 +61,7 @@ class RestoresDropOnlyDeletedValuesTest {
     }
 
     private void put(int at, Key key) {
-        assertThat(story.put(at, key, w(2))).isWritten();
+        story.put(at, key, w(2));
     }
 
     private void snapshotNowAndRestoreAt(int node, long restoredAtMillis) {
@@ -146,7 +146,7 @@ class RestoresDropOnlyDeletedValuesTest {
     void aRemovedValueOfACartStaysRemovedAlthoughTheCartIsWrittenAgain() {
         start(3);
         Key cart = cart("ann");
-        WriteOutcome milk = story.put(N2, cart, "milk", w(2));
+        WriteOutcome milk = story.tryPut(N2, cart, "milk", w(2));
         assertThat(milk).isWritten();
         story.waitFor(seconds(1));
         snapshotNowAndRestoreAt(N1, story.now() + seconds(30));
@@ -171,7 +171,7 @@ class RestoresDropOnlyDeletedValuesTest {
         story.cut(N2, N1);
         story.cut(N2, N3);
         story.waitFor(seconds(3));
-        assertThat(story.put(N2, key, w(1))).isWritten();
+        story.put(N2, key, w(1));
         story.node(N2).hints().dropAll(id(N1));
         story.node(N2).hints().dropAll(id(N3));
         story.waitFor(seconds(1));

@@ -55,7 +55,7 @@ class AForkedFolderErasesNothingTest {
     void aRemovalInTheForkErasesNothing(boolean deletes) {
         Story first = Story.ofNodes(3).start();
         Story second = startCopy(first, first.nodes().stream().map(first::snapshot).toList());
-        assertThat(first.put(N1, KEY, w(3, STRICT))).isWritten();
+        first.put(N1, KEY, w(3, STRICT));
         second.waitFor(seconds(6));
         if (deletes) {
             second.delete(N1, key(1), w(3));

@@ -77,7 +77,7 @@ class AYoungClusterOutlivesAForkTest {
         Story real = afterTheSlip(4);
         List<Key> acknowledged =
                 keys(100, 200).stream()
-                        .filter(key -> real.put(N4, key, w(2)) instanceof WriteOutcome.Written)
+                        .filter(key -> real.tryPut(N4, key, w(2)) instanceof WriteOutcome.Written)
                         .toList();
         real.waitFor(seconds(5));
         empty(real, N1, N4); // One more than the advice names.

@@ -52,7 +52,7 @@ class AnotherNodesFileLosesNoWriteTest {
     @Tag("slow")
     void newNodesThatStartFirstJoinWithTheirWrites(int nodes, int startMillis) {
         Story story = Story.ofNodes(3).spares(nodes - 3).start();
-        assertThat(story.put(N1, key(1_000), w(2))).isWritten();
+        story.put(N1, key(1_000), w(2));
         List.of(N1, N2, N3).forEach(old -> story.killFor(old, startMillis));
         story.restartAllWithMembers(IntStream.range(0, nodes).toArray());
         story.waitFor(startMillis - seconds(1.5));
@@ -60,7 +60,7 @@ class AnotherNodesFileLosesNoWriteTest {
         List<Key> acknowledged =
                 IntStream.range(0, 20)
                         .mapToObj(StoryTerms::key)
-                        .filter(key -> story.put(N4, key, w(2)) instanceof WriteOutcome.Written)
+                        .filter(key -> story.tryPut(N4, key, w(2)) instanceof WriteOutcome.Written)
                         .toList();
         story.waitFor(minutes(2));
 
@@ -84,7 +84,7 @@ class AnotherNodesFileLosesNoWriteTest {
     void aFileWithHalfOfTheMembersHidesNoKey() {
         Story story = Story.ofNodes(6).start();
         List<Key> keys = keys(0, 200);
-        keys.forEach(key -> assertThat(story.put(N1, key, w(3, STRICT))).isWritten());
+        keys.forEach(key -> story.put(N1, key, w(3, STRICT)));
 
         story.restartAllWithMembers(N1, N2, N3);
         story.waitFor(seconds(30));
@@ -107,7 +107,7 @@ class AnotherNodesFileLosesNoWriteTest {
     void oneNodeCannotRemoveFourThatAnswer() {
         Story story = fiveNodes();
         List<Key> keys = keys(0, 100);
-        keys.forEach(key -> assertThat(story.put(N1, key, w(3, STRICT))).isWritten());
+        keys.forEach(key -> story.put(N1, key, w(3, STRICT)));
 
         story.restartWith(List.of(N4), nodesFile(N4).n(1).r(1).w(1));
         story.waitFor(seconds(10));

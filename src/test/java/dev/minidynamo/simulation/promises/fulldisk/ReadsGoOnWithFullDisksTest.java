@@ -37,7 +37,7 @@ class ReadsGoOnWithFullDisksTest {
         story.fillDisk(N2);
         story.fillDisk(N3);
         int next = 1;
-        while (story.put(N1, key(next), w(2)) instanceof WriteOutcome.Written) {
+        while (story.tryPut(N1, key(next), w(2)) instanceof WriteOutcome.Written) {
             next++;
         }
         story.waitFor(seconds(1));

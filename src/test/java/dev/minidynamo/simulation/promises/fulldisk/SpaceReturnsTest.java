@@ -75,7 +75,7 @@ class SpaceReturnsTest {
         int refused = 0;
         for (int i = 0; i < minutes * SESSIONS_PER_MINUTE; i++) {
             WriteOutcome outcome =
-                    story.put(
+                    story.tryPut(
                             i % 2,
                             key("session/" + sessions++),
                             expiring(bytes(20), seconds(30)),
@@ -90,7 +90,7 @@ class SpaceReturnsTest {
     private int fill(String prefix, int most, ValueToWrite value) {
         int count = 0;
         while (count < most
-                && story.put(N1, key(prefix + count), value, w(2))
+                && story.tryPut(N1, key(prefix + count), value, w(2))
                         instanceof WriteOutcome.Written) {
             count++;
         }
@@ -154,7 +154,7 @@ class SpaceReturnsTest {
     void hintsThatDoNotCountLeaveTheMemoryToKeys() {
         story = nodes(3).stores(store -> store.withIndexBytes(MEMORY_BYTES)).start();
         story.kill(N3);
-        for (int i = 0; story.put(N1, key(i), w(2)) instanceof WriteOutcome.Written; i++) {
+        for (int i = 0; story.tryPut(N1, key(i), w(2)) instanceof WriteOutcome.Written; i++) {
             story.waitFor(100);
         }
 

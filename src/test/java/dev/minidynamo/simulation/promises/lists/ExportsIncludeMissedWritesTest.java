@@ -43,7 +43,7 @@ class ExportsIncludeMissedWritesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void anOverwrittenKeyHasItsNewValue(int stale) {
-        WriteOutcome written = story.put(storeAndKill(stale), KEY, w(2));
+        WriteOutcome written = story.tryPut(storeAndKill(stale), KEY, w(2));
         assertThat(export(stale).values().getFirst().getFirst().version())
                 .isEqualTo(((WriteOutcome.Written) written).version());
     }

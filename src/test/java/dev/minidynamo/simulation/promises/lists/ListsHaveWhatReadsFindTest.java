@@ -7,6 +7,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.N4;
 import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
 import static dev.minidynamo.simulation.story.StoryTerms.bytes;
 import static dev.minidynamo.simulation.story.StoryTerms.cart;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
 import static dev.minidynamo.simulation.story.StoryTerms.joining;
 import static dev.minidynamo.simulation.story.StoryTerms.key;
 import static dev.minidynamo.simulation.story.StoryTerms.keys;
@@ -28,7 +29,9 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Tag;
@@ -68,7 +71,7 @@ class ListsHaveWhatReadsFindTest {
     }
 
     private static void put(Story story, int at, Key key, int w) {
-        assertThat(story.put(at, key, w(w))).isWritten();
+        story.put(at, key, w(w));
     }
 
     @Test
@@ -78,7 +81,7 @@ class ListsHaveWhatReadsFindTest {
         story.delayMessages(N1, N3, millis(600));
         story.delayMessages(N2, N3, millis(600));
         story.waitFor(seconds(5));
-        assertThat(story.delete(N1, KEY, w(2))).isWritten();
+        story.delete(N1, KEY, w(2));
         PendingAnswer<ReadOutcome> read = story.clientOf(N3).get(KEY, r(2));
         List<Key> listed = list(story, N3);
         assertThat(read.answer()).isMissing();
@@ -146,6 +149,32 @@ class ListsHaveWhatReadsFindTest {
             story.waitFor(millis(250));
         }
         assertThat(list(story, N2)).isEqualTo(keys);
+    }
+
+    /** Damage is the quickest way to make a node copy a partition. */
+    @Test
+    void aPageHasTheStateOfItsNodeFromBeforeItBegan() {
+        Story story = Story.ofNodes(3).withoutAntiEntropy().startWithKeys(150);
+        story.copies().damageRecord(N1, KEY);
+        PendingAnswer<Reply> reply = new PendingAnswer<>();
+
+        story.runAt(
+                N1,
+                node -> {
+                    node.handler()
+                            .handle(
+                                    id(N2),
+                                    new Request.ListKeys(KeyRange.ALL, false, 1_000),
+                                    reply);
+                    node.store().read(KEY);
+                    node.catchUp().markDamagedAsLost();
+                    assertThat(node.catchUp().pendingPartitions()).isPositive();
+                    assertThat(reply.hasArrived()).isFalse();
+                });
+
+        assertThat(story.waitForAnswer(reply, seconds(1)))
+                .isInstanceOfSatisfying(
+                        Reply.Listed.class, page -> assertThat(page.copying()).isFalse());
     }
 
     @Test

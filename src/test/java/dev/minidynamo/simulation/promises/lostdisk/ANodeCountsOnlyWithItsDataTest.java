@@ -36,7 +36,7 @@ class ANodeCountsOnlyWithItsDataTest {
     }
 
     private void write() {
-        assertThat(story.put(N1, KEY, w(2, STRICT))).isWritten();
+        story.put(N1, KEY, w(2, STRICT));
     }
 
     @Test
@@ -147,7 +147,7 @@ class ANodeCountsOnlyWithItsDataTest {
         Key key = key(0);
         SimNodeTools.sleep(story.machine(N2), minutes(1));
         story.waitFor(seconds(5));
-        assertThat(story.put(N1, key, w(2, STRICT))).isWritten();
+        story.put(N1, key, w(2, STRICT));
         story.killFor(N3, seconds(100));
         story.killFor(N1, seconds(5));
         story.loseDisk(N1);

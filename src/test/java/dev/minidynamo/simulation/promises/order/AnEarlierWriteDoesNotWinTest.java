@@ -143,7 +143,7 @@ class AnEarlierWriteDoesNotWinTest {
         PendingAnswer<WriteOutcome> put = story.clientOf(N3).put(key, bytes(20), w(3, STRICT));
         story.waitFor(millis(100));
         assertThat(story.get(N1, key, r(2, STRICT))).isFound();
-        assertThat(story.delete(N1, key, w(3))).isWritten();
+        story.delete(N1, key, w(3));
         assertThat(put.answer()).isNull();
         story.waitFor(seconds(1));
         assertThat(put.answer()).isWritten();

@@ -44,7 +44,7 @@ class AnswersStayTrueTest {
         story.fillDisk(N1);
         WriteOutcome last = null;
         for (int i = 0; i < 60; i++) {
-            last = story.put(N1, key, w(2, STRICT));
+            last = story.tryPut(N1, key, w(2, STRICT));
         }
         assertThat(last).isWritten();
         assertThat(story.versionAt(N1, key)).isNotEqualTo(story.versionAt(N2, key));
@@ -70,7 +70,8 @@ class AnswersStayTrueTest {
             story.put(N1, cart, "thing " + i, w(2));
         }
         duplicates.clear();
-        assertThat(story.put(N1, cart, "too many", w(2))).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(story.tryPut(N1, cart, "too many", w(2)))
+                .isInstanceOf(WriteOutcome.Conflict.class);
         List<Runnable> refused = List.copyOf(duplicates);
         for (int i = 0; i < laterRefusals; i++) {
             story.put(N3, cart, "another", w(2));

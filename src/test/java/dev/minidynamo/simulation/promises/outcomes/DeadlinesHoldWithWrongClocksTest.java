@@ -42,13 +42,13 @@ class DeadlinesHoldWithWrongClocksTest {
 
     private WriteOutcome put(int node, Key key, long deadline) {
         ValueToWrite value = bytes(1);
-        return story.put(node, key, value, w(2).withDeadline(deadline));
+        return story.tryPut(node, key, value, w(2).withDeadline(deadline));
     }
 
     private void leaveVersionsAnHourAhead() {
         story.moveAllClocks(HOUR);
         story.waitFor(seconds(15));
-        assertThat(story.put(N1, KEY, w(3))).isWritten();
+        story.put(N1, KEY, w(3));
         story.moveAllClocks(-HOUR);
         story.waitFor(seconds(15));
     }

@@ -25,7 +25,7 @@ class RefusalsGiveTheTrueReasonTest {
     private final Story story = Story.ofNodes(3).start();
 
     private String whyRefused() {
-        WriteOutcome outcome = story.put(N1, key(0), w(2, STRICT));
+        WriteOutcome outcome = story.tryPut(N1, key(0), w(2, STRICT));
         return ((WriteOutcome.Rejected) outcome).why();
     }
 

@@ -45,7 +45,7 @@ class NewQuorumsHideNoWriteTest {
     private final Story story = Story.ofNodes(3).start();
 
     private Version put() {
-        WriteOutcome put = story.put(N1, KEY, w(2, STRICT));
+        WriteOutcome put = story.tryPut(N1, KEY, w(2, STRICT));
         assertThat(put).isWritten();
         return ((WriteOutcome.Written) put).version();
     }

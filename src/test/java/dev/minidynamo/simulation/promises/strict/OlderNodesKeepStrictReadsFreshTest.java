@@ -32,10 +32,10 @@ class OlderNodesKeepStrictReadsFreshTest {
 
     /** Where no node is a fallback, one of its rounds is what a sloppy write is today. */
     private static WriteOutcome releasedPut(Story story, int at) {
-        WriteOutcome first = story.put(at, KEY, w(QUORUM));
+        WriteOutcome first = story.tryPut(at, KEY, w(QUORUM));
         boolean superseded =
                 first.replicas().stream().anyMatch(answer -> answer.answer() == Kind.SUPERSEDED);
-        return superseded ? story.put(at, KEY, w(QUORUM)) : first;
+        return superseded ? story.tryPut(at, KEY, w(QUORUM)) : first;
     }
 
     @Test
@@ -52,7 +52,7 @@ class OlderNodesKeepStrictReadsFreshTest {
             WriteOutcome outcome =
                     i / 3 % 2 == 0
                             ? releasedPut(story, writer)
-                            : story.put(writer, KEY, w(QUORUM, STRICT));
+                            : story.tryPut(writer, KEY, w(QUORUM, STRICT));
             story.reconnect(writer, missed);
             assertThat(outcome).isWritten();
             Version written = ((WriteOutcome.Written) outcome).version();

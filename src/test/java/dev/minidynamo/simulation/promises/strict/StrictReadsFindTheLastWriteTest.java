@@ -43,7 +43,7 @@ class StrictReadsFindTheLastWriteTest {
         story.nodes().forEach(story::pauseHints);
         story.cut(N1, N2);
         story.cut(N1, N3);
-        assertThat(story.put(N1, key, w(3, STRICT))).isIndeterminate();
+        assertThat(story.tryPut(N1, key, w(3, STRICT))).isIndeterminate();
         story.reconnect(N1, N2);
         story.cut(N2, N3);
         story.waitFor(seconds(3));
@@ -59,7 +59,7 @@ class StrictReadsFindTheLastWriteTest {
         List<Integer> order = story.preferenceList(key(0));
         List.of(0, 2, 3).forEach(i -> story.cut(order.get(1), order.get(i)));
         story.waitFor(seconds(3));
-        assertThat(story.put(order.getFirst(), key(0), w(2, STRICT))).isWritten();
+        story.put(order.getFirst(), key(0), w(2, STRICT));
         story.waitFor(millis(100));
         story.kill(order.getFirst());
         story.killFor(order.get(2), millisAway);
@@ -100,7 +100,7 @@ class StrictReadsFindTheLastWriteTest {
         story.restartWith(before, nodesFile(before).n(n).r(r).w(w));
         story.waitFor(seconds(2.9));
         if (written) {
-            assertThat(story.put(stays, key(0), w(w, STRICT))).isWritten();
+            story.put(stays, key(0), w(w, STRICT));
         }
         List<Integer> restarted = new ArrayList<>(order);
         restarted.remove((Integer) stays);
@@ -109,7 +109,7 @@ class StrictReadsFindTheLastWriteTest {
         for (int i = 0; i < 50 && !(last instanceof WriteOutcome.Written); i++) {
             story.waitFor(millis(200));
             if (story.isUp(order.get(1))) {
-                last = story.put(order.get(1), key(0), w(w, STRICT));
+                last = story.tryPut(order.get(1), key(0), w(w, STRICT));
             }
         }
         assertThat(last).isWritten();
@@ -144,7 +144,7 @@ class StrictReadsFindTheLastWriteTest {
         story.waitFor(millis(100));
         story.cut(N3, N1);
         story.cut(N3, N2);
-        assertThat(story.put(N1, key, w(2, STRICT))).isWritten();
+        story.put(N1, key, w(2, STRICT));
         story.waitFor(seconds(4.5));
         story.cut(N1, N2);
         story.waitFor(millis(500)); // n1 is down now

@@ -46,7 +46,7 @@ class StrictReadsNeedSyncedWritesTest {
             Key key = key(i);
             story.delayMessages(N1, N2, millis(20));
             story.cut(N2, N3);
-            assertThat(story.put(N2, key, w(2, STRICT))).isWritten();
+            story.put(N2, key, w(2, STRICT));
             story.cutPowerFor(N2, millis(100));
             story.reconnect(N2, N3);
             story.waitFor(millis(600));

@@ -58,7 +58,7 @@ class SuccessiveJoinsHideNoWriteTest {
     @Test
     void aStrictReadFindsWhatAllOwnersHadStored() {
         List<Key> keys = keys(0, KEYS);
-        keys.forEach(key -> assertThat(story.put(N1, key, w(3, STRICT))).isWritten());
+        keys.forEach(key -> story.put(N1, key, w(3, STRICT)));
         for (int old = 0; old < 3; old++) { // so that copying takes a while, as with much data
             for (int added = 3; added < 5; added++) {
                 story.slowLink(old, added, millis(300));

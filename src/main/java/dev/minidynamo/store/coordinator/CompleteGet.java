@@ -1,0 +1,95 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.UnheardMembers;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/**
+ * The second half of a complete read (P16). After an ordinary {@link Get} has succeeded, a {@link
+ * SweepRound} looks for a newer write on all members. The client gets the newest of both, which is
+ * not written to any replica.
+ */
+final class CompleteGet {
+
+    private final Key key;
+    private final OperationOptions options;
+    private final @Nullable Cell found;
+    private final Ring ring;
+    private final FailureDetector failureDetector;
+    private final VersionSource versionSource;
+    private final RoundRunner runner;
+    private final Consumer<ReadOutcome> done;
+
+    /**
+     * @param found what the ordinary read has found
+     */
+    CompleteGet(
+            Key key,
+            OperationOptions options,
+            @Nullable Cell found,
+            Ring ring,
+            FailureDetector failureDetector,
+            VersionSource versionSource,
+            RoundRunner runner,
+            Consumer<ReadOutcome> done) {
+        this.key = key;
+        this.options = options;
+        this.found = found;
+        this.ring = ring;
+        this.failureDetector = failureDetector;
+        this.versionSource = versionSource;
+        this.runner = runner;
+        this.done = done;
+    }
+
+    /** Starts, or starts again after a change of the ring. */
+    void start(ReplicaSelector replicas) {
+        runner.memory().release();
+        runner.memory().add(found == null ? 0 : found.valueBytes());
+        SweepRound round = new SweepRound(key, replicas, found, options.timeoutMillis());
+        runner.run(
+                round,
+                () -> answer(outcomeOf(round)),
+                () -> answer(failure("not all members have answered", round)));
+    }
+
+    private ReadOutcome outcomeOf(SweepRound round) {
+        ReadOutcome outcome =
+                ReadOutcome.of(
+                        round.newest(),
+                        ring.keepsSiblings(key),
+                        versionSource.nowMillis(),
+                        report(round));
+        UnheardMembers unheard = new UnheardMembers();
+        unheard.addAll(outcome.unheard());
+        String refusal = unheard.refusal(ring, failureDetector::isUp);
+        return refusal == null ? outcome : failure(refusal, round);
+    }
+
+    private ReadOutcome failure(String why, SweepRound round) {
+        int answered =
+                (int) round.participants.stream().filter(RoundParticipant::hasReportedCopy).count();
+        return new ReadOutcome.Unavailable(why, answered, options.quorum(), report(round));
+    }
+
+    private static ReplicaAnswersReport report(SweepRound round) {
+        return new ReplicaAnswersReport(
+                /* strict= */ false, round.report(), ReplicaAnswersReport.Round.NONE);
+    }
+
+    private void answer(ReadOutcome outcome) {
+        runner.onClientAnswered();
+        done.accept(outcome);
+        runner.memory().release();
+    }
+}
