@@ -407,6 +407,7 @@ class UpgradeIT {
             manyKeysPassBothVersions(cluster, released);
             rangesAreListedBesideOlderNodes(cluster, release);
 
+            anOlderNodeIsWatched(cluster);
             hintsArrive(cluster, "n1", "n3");
             hintsArrive(cluster, "n2", "n1");
 
@@ -474,6 +475,25 @@ class UpgradeIT {
                 cluster.send("GET", cluster.url("n1") + "/kv?reverse=true", null);
         assertThat(reverse.statusCode()).isEqualTo(503);
         assertThat(reverse.body()).contains("n2 and n3 must be upgraded");
+    }
+
+    /** It refuses {@code wait}, so the command asks again and again. */
+    private static void anOlderNodeIsWatched(RealCluster cluster) {
+        RealProcess watch =
+                RealProcess.startFast(
+                        ClusterPlan.JVM_FLAGS,
+                        List.of("get", "watched", "--watch", "--url=" + cluster.url("n2")),
+                        Map.of(),
+                        cluster.folder().resolve("watch.log"));
+        try {
+            for (String value : List.of("first", "second")) {
+                write(cluster, "n1", "watched", value);
+                cluster.await(
+                        "the command prints " + value, () -> cluster.log("watch").contains(value));
+            }
+        } finally {
+            watch.terminate();
+        }
     }
 
     /** Lists three keys through n1, as soon as enough nodes answer. */

@@ -50,7 +50,7 @@ class AnUnstoredWriteReplacesNothingTest {
             story.fillDisk(i);
         }
         for (int i = 0; i < 200; i++) {
-            story.put(i % 3, key(1000 + i), w(2, STRICT));
+            story.tryPut(i % 3, key(1000 + i), w(2, STRICT));
         }
     }
 

@@ -134,8 +134,8 @@ class CartsOutliveBadDisksAndJoinsTest {
             story.fillDisk(owner);
         }
         for (int i = 0; i < 60; i++) { // until the space that the logs have reserved is used
-            story.put(order.getFirst(), key(0), w(2, STRICT));
-            story.put(order.get(1), cart, "old", w(2));
+            story.tryPut(order.getFirst(), key(0), w(2, STRICT));
+            story.tryPut(order.get(1), cart, "old", w(2));
         }
     }
 

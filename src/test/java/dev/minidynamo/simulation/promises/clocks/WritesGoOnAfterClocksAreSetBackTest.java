@@ -200,7 +200,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
         story.moveAllClocks(YEAR);
         story.start(N1);
         story.waitFor(seconds(15));
-        story.put(N1, key(0), w(2));
+        assertThat(story.tryPut(N1, key(0), w(2))).isRejected();
         story.moveAllClocks(-YEAR);
         story.killAllFor(millis(100));
         story.waitFor(seconds(6));

@@ -74,7 +74,8 @@ class AnswersStayTrueTest {
                 .isInstanceOf(WriteOutcome.Conflict.class);
         List<Runnable> refused = List.copyOf(duplicates);
         for (int i = 0; i < laterRefusals; i++) {
-            story.put(N3, cart, "another", w(2));
+            assertThat(story.tryPut(N3, cart, "another", w(2)))
+                    .isInstanceOf(WriteOutcome.Conflict.class);
         }
         story.put(N2, cart, "merged", w(2).withContext(read(story, cart).context()));
 
