@@ -7,7 +7,8 @@ const address = (portOrUrl) => (/^\d+$/.test(portOrUrl) ? `http://127.0.0.1:${po
 const NODES = (query.get("nodes") ?? "9001,9002,9003").split(",").map(address);
 const KEY = `cart/${query.get("cart") ?? "shop"}`;
 const PRODUCTS = ["Bread", "Cheese", "Milk", "Tea"];
-const POLL_MILLIS = 500;
+const WAIT_SECONDS = 3; // short, because the page also shows which nodes it reaches
+const RETRY_MILLIS = 500;
 const TIMEOUT_MILLIS = 3000;
 
 // A cart is a set of counts that only grow, and each shopper has counts of their own:
@@ -40,7 +41,7 @@ const encode = (counts) => JSON.stringify({ has: summary(counts), ...counts });
 const decode = (value) => JSON.parse(value, (name, field) => (name === "has" ? undefined : field));
 
 const send = (url, parameters, options) =>
-  fetch(`${url}/kv/${encodeURIComponent(KEY)}?mode=sloppy&${parameters}`, { ...options, cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+  fetch(`${url}/kv/${encodeURIComponent(KEY)}?mode=sloppy&${parameters}`, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...options });
 
 // With r=1 and w=1, a node answers even if it is cut off from all others.
 async function request(url, options) {
@@ -56,6 +57,7 @@ const nodeNames = new Map();
 // Reads the siblings, merges them with the shopper's counts, and writes the result in their place.
 async function readMergeWrite(url, counts) {
   const answer = await request(url);
+  let tag = answer.headers.get("ETag");
   let siblings = [];
   if (answer.status === 200) siblings = [{ value: await answer.text() }];
   if (answer.status === 300) siblings = (await answer.json()).values;
@@ -64,10 +66,11 @@ async function readMergeWrite(url, counts) {
   if (!same(carts, [stored]) || !nodeNames.has(url)) {
     const headers = { "Content-Type": "application/json", "Dynamo-Context": answer.headers.get("Dynamo-Context") ?? "" };
     const written = await request(url, { method: "PUT", headers, body: encode(stored) });
-    nodeNames.set(url, written.headers.get("ETag").match(/-(.+)-/)[1]);
+    tag = written.headers.get("ETag");
+    nodeNames.set(url, tag.match(/-(.+)-/)[1]);
   }
   if (carts.length > 1) showMerge(siblings.map(({ writer }, index) => [writer, summary(carts[index])]), summary(merge(carts)));
-  return { node: nodeNames.get(url), stored, replicas: await findReplicas(url, answer) };
+  return { url, tag, node: nodeNames.get(url), stored, replicas: await findReplicas(url, answer) };
 }
 
 // The header has the form "n1=newest n2=pending n3=down".
@@ -95,6 +98,14 @@ async function synchronise(urls, counts) {
   return { problem };
 }
 
+// Ends when the node has another cart than the one with this tag, or when the time is over.
+async function changeAt({ url, tag }, signal) {
+  const headers = { "If-None-Match": tag };
+  const ended = AbortSignal.any([signal, AbortSignal.timeout(WAIT_SECONDS * 1000 + TIMEOUT_MILLIS)]);
+  const answer = url && (await send(url, `r=1&repair=false&wait=${WAIT_SECONDS}`, { method: "HEAD", headers, signal: ended }).catch(() => null));
+  if (!answer || answer.status >= 400) await new Promise((resolve) => setTimeout(resolve, RETRY_MILLIS));
+}
+
 async function runShopper(name, urls) {
   const id = `${name}-${Math.random().toString(36).slice(2)}`; // two tabs must not share a count
   const draft = `${name} ${KEY} ${urls}`; // keeps unsaved clicks during a reload
@@ -106,17 +117,25 @@ async function runShopper(name, urls) {
     sessionStorage.setItem(draft, JSON.stringify(saved ? {} : counts));
     showShopper(panel, { ...last, saved, shown: totals(counts), stored: last.stored && totals(last.stored) });
   };
+  let onClick = () => {};
+  const click = (update) => {
+    change(update);
+    onClick();
+  };
   const panel = createPanel(name, PRODUCTS, {
-    like: () => change(increment(counts, `likes/${id}`)),
-    add: (product) => change(increment(counts, `added/${product}/${id}`)),
-    remove: (product) => change(removal(counts, product)),
+    like: () => click(increment(counts, `likes/${id}`)),
+    add: (product) => click(increment(counts, `added/${product}/${id}`)),
+    remove: (product) => click(removal(counts, product)),
   });
   change({});
   while (true) {
+    const clicked = new Promise((resolve) => (onClick = resolve));
     last = { stored: last.stored, ...(await synchronise(urls, counts)) };
     change(last.stored ?? {});
     showSplit(name, last.replicas);
-    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+    const waiting = new AbortController();
+    await Promise.race([clicked, changeAt(last, waiting.signal)]);
+    waiting.abort();
   }
 }
 

@@ -13,10 +13,10 @@ info:
     If a node requires no token, it accepts only the host names of its cluster, and no requests from pages of other web sites.
     The setting `origins` lists the sites whose pages may use `/kv`.
     A request with a transfer coding other than `chunked` gets 501. A `Range` is ignored. `server.compression.enabled` compresses
-    lists of keys and other answers, but no values, because their `ETag` would change. Browsers run no script in a stored page
+    lists of keys and other answers, but no values, because their `ETag` is their version. Browsers run no script in a stored page
     (`Content-Security-Policy: sandbox`).
 
-    The dashboard passes `/kv` on to a node that is up, and waits for the request's `timeout` and 0.8 s more; longer for a list or a batch. If the
+    The dashboard passes `/kv` on to a node that is up, and waits for the request's `timeout` and 0.8 s more; longer for a list, a batch or a `wait`. If the
     node does not answer, a read goes to the next node, and so does a write that was not sent. A write that may have reached the node gets 502, and may still appear.
   license:
     name: MIT
@@ -45,6 +45,7 @@ paths:
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/repair"
+        - $ref: "#/components/parameters/wait"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifModifiedSince"
@@ -155,7 +156,7 @@ paths:
       summary: List keys in order, or read one key that a path cannot contain
       description: |
         With `key`, this is a read like that of `/kv/{key}`, with the same parameters. Without `key`, it returns a page of keys, and accepts
-        `prefix`, `start`, `end`, `reverse`, `limit`, `cursor`, `values`, `complete`, `r`, `mode`, `timeout` and `repair`. A list has the keys that reads with the same `r` and `mode`
+        `prefix`, `start`, `end`, `reverse`, `limit`, `cursor`, `values`, `complete`, `r`, `mode`, `timeout`, `repair` and `wait`. A list has the keys that reads with the same `r` and `mode`
         find, or it fails. A page can end early, so go on until `cursor` is null.
       parameters: &listParameters
         - name: key
@@ -197,6 +198,7 @@ paths:
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/repair"
+        - $ref: "#/components/parameters/wait"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifModifiedSince"
@@ -204,6 +206,8 @@ paths:
       responses:
         "200":
           description: A page of keys, or the value of `key`.
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
               schema:
@@ -498,6 +502,13 @@ components:
       in: query
       description: With `false`, the read repairs no replica. It is then sloppy.
       schema: { type: boolean }
+    wait:
+      name: wait
+      in: query
+      description: >-
+        The seconds for which the node holds the answer while it is the one that the client has: 304 for a request with `If-None-Match`,
+        or 404 for one without a condition. It excludes `explain`.
+      schema: { type: integer, minimum: 0, maximum: 60 }
     complete:
       name: complete
       in: query
@@ -552,7 +563,7 @@ components:
 
   headers:
     ETag:
-      description: The version.
+      description: The version of a value. For a page or for several values, a hash of their keys and versions, which is the same at every node.
       schema: { type: string }
     LastModified:
       description: When the value was written, to the second. Two versions can have the same date; the ETag tells them apart.
@@ -562,8 +573,8 @@ components:
       required: false
       schema: { type: string, pattern: "^[0-9]+$" }
     CacheControl:
-      description: A cache must check an answer by its ETag before each use.
-      schema: { type: string, const: no-cache }
+      description: A cache must check an answer by its ETag before each use, and must not store the answer to a request with `wait`.
+      schema: { type: string, enum: [no-cache, no-store] }
     DynamoReplicas:
       description: What each replica did, such as `n1=ack n3=ack n2=hinted`.
       schema: { type: string }
@@ -601,6 +612,7 @@ components:
         The key keeps siblings, and has several values from concurrent writes. They are returned as `multipart/mixed` if the request
         accepts that. Merge them, and write the result with the `Dynamo-Context` of this answer.
       headers:
+        ETag: { $ref: "#/components/headers/ETag" }
         Dynamo-Context: { $ref: "#/components/headers/ReadContext" }
         Dynamo-Replicas: { $ref: "#/components/headers/DynamoReplicas" }
         Dynamo-Consistency: { $ref: "#/components/headers/DynamoConsistency" }

@@ -131,6 +131,24 @@ class PeersIT {
         }
     }
 
+    @Test
+    void clientsAtAnotherServerHearOfAWrite() throws Exception {
+        PeerLoad ours = miniDynamo().load;
+        PeerLoad etcd = etcd().load;
+        ours.storeAllKeys(); // Java compiles the nodes' code
+        ours.measure(false, WARM_UP_SECONDS / 2);
+        for (int round = 0; round < ROUNDS; round++) {
+            for (int clients : List.of(1, 500)) {
+                int writes = clients == 1 ? 80 : 8;
+                double our = ChangeDelay.measure(ours, clients, writes);
+                double their = ChangeDelay.measure(etcd, clients, writes);
+                MEDIANS.add("from a write to " + clients + " clients of Mini Dynamo, in ms", our);
+                MEDIANS.add("from a write to " + clients + " clients of etcd, in ms", their);
+                MEDIANS.add("our time to " + clients + " clients beside etcd", our / their);
+            }
+        }
+    }
+
     private static double listsPerSecond(String name, PeerLoad load, KeyFile file)
             throws Exception {
         Speed speed = load.measureLists(file, SECONDS);

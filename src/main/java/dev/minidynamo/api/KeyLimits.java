@@ -23,6 +23,9 @@ public final class KeyLimits {
     /** The content type is stored with every copy of the value. */
     private static final int MAX_CONTENT_TYPE_CHARS = 255;
 
+    /** The longest {@code wait} of a read. Proxies and browsers allow a request about this long. */
+    public static final int MAX_WAIT_SECONDS = 60;
+
     private KeyLimits() {}
 
     /** Whether a content type has at most 255 characters of printable ASCII. */

@@ -195,6 +195,32 @@ public final class KeyClient {
         return json != null && (json.has("replicas") || (!settled && json.has("detail")));
     }
 
+    /**
+     * Sends a read or a list that waits while its answer has an ETag or, without one, is 404. A
+     * server that refuses to wait is asked without it.
+     */
+    ServerAnswer await(String path, int waitSeconds, @Nullable String etag) {
+        Map<String, String> headers = etag == null ? Map.of() : Map.of("If-None-Match", etag);
+        return failover.untilDone(server -> {
+            NodeClient.Response answer =
+                    runtime.send(
+                            "GET",
+                            server.address(),
+                            path + "&wait=" + waitSeconds,
+                            null,
+                            headers,
+                            timeout.plusSeconds(waitSeconds));
+            boolean refused = answer.status() == 400;
+            if (refused) {
+                answer = runtime.send("GET", server.address(), path, null, headers, timeout);
+            }
+            if (answer.status() == 404 && !isOfNode(answer)) {
+                return Attempt.unreachable("status 404, but this is not a Mini Dynamo node");
+            }
+            return Attempt.of(new ServerAnswer(server, answer, refused), Attempt.Timing.NONE);
+        });
+    }
+
     // ---- many keys
 
     /**

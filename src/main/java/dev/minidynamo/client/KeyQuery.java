@@ -97,7 +97,7 @@ public final class KeyQuery {
         return line.values().isEmpty() ? Cell.NEVER : line.values().getFirst().expiresAtMillis();
     }
 
-    String pathOfList(byte[] prefix, String cursor, int limit) {
+    public String pathOfList(byte[] prefix, String cursor, int limit) {
         return "/kv?limit=%d&prefix=%s&cursor=%s%s"
                 .formatted(limit, EncodedKey.encode(prefix), EncodedKey.encode(cursor), text());
     }

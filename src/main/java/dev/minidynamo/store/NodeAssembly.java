@@ -232,6 +232,7 @@ public class NodeAssembly {
         Scheduler scheduler = environment.scheduler();
         store.expireBy(failureDetector::clusterMillis);
         failureDetector.watchOwnSpace(store::isFull);
+        store.queries().onWritten(coordinator.waiting()::onChange);
 
         NodesFileRingChange nodesFile = new NodesFileRingChange(options.cluster());
         SavedRing savedRing = new SavedRing(ring.members(), environment.disk(), store);

@@ -9,6 +9,7 @@ import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.kv.WaitingRequestsShutdown;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.replication.ReplicationController;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -18,6 +19,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
@@ -52,6 +54,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,6 +94,7 @@ public final class TestNode implements AutoCloseable {
         ShutdownDrain.class,
         KeyController.class,
         KeyService.class,
+        WaitingRequestsShutdown.class,
         ReplicationController.class,
         HealthController.class,
         LinkFaultController.class,
@@ -107,9 +111,13 @@ public final class TestNode implements AutoCloseable {
 
     /** Starts a cluster of one node, whose keys with the prefix {@code cart/} keep siblings. */
     public static TestNode withCarts() {
+        return withCarts(OPTIONS);
+    }
+
+    public static TestNode withCarts(ApiOptions options) {
         ClusterConfig config =
                 new ClusterConfig("test", cluster(1).nodes(), 16, 1, 1, 1, List.of("cart/"));
-        return new TestNode(config, config.ids().getFirst(), OPTIONS);
+        return new TestNode(config, config.ids().getFirst(), options);
     }
 
     /** A cluster on free ports of this machine. */
@@ -204,6 +212,17 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean(LinkFaults.class, () -> faults);
                         })
                         .run();
+    }
+
+    /** Returns the number of clients that wait for a change. */
+    public int waitingClients() {
+        return CompletableFuture.supplyAsync(() -> coordinator.status().waiting(), loop::execute)
+                .join();
+    }
+
+    /** Tells the coordinator of a write, as a real store does. */
+    public void signal(String key) {
+        loop.execute(() -> coordinator.waiting().onChange(Key.utf8(key)));
     }
 
     /** Lets the node believe that so much more time has passed. */

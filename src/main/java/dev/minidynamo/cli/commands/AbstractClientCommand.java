@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
+import dev.minidynamo.client.KeyWatch;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.server.config.CommandException;
 
@@ -160,6 +161,38 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         if (!nodes.gaps().warning().isEmpty()) {
             printError(nodes.gaps().warning());
         }
+    }
+
+    /** Prints each new state of a read or list until the command is interrupted. */
+    final int watch(KeyClient nodes, String path, StatePrinter printer) throws IOException {
+        KeyWatch.Listener listener =
+                new KeyWatch.Listener() {
+                    @Override
+                    public void onState(ServerAnswer answer) throws IOException {
+                        printer.print(answer);
+                        if (out().checkError() || System.out.checkError()) { // flushes both
+                            throw new IOException("the standard output could not be written");
+                        }
+                    }
+
+                    @Override
+                    public void onProblem(String sentence) {
+                        printError(
+                                sentence.isEmpty()
+                                        ? "the reads succeed again."
+                                        : sentence + " The command goes on trying.");
+                    }
+                };
+        try {
+            new KeyWatch(nodes, path, listener).run();
+            return OK;
+        } catch (IOException output) {
+            return StandardOutput.statusAfterError();
+        }
+    }
+
+    interface StatePrinter {
+        void print(ServerAnswer answer) throws IOException;
     }
 
     /** Whether the user has given this option. Otherwise it has its default value. */

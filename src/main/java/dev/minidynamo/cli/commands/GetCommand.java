@@ -33,12 +33,24 @@ public final class GetCommand extends AbstractKeyCommand {
             description = "The number of replicas that must answer.")
     private @Nullable String r;
 
+    @Option(
+            names = "--watch",
+            description = "Go on, and print each new state on a line, until Ctrl+C.")
+    private boolean watch;
+
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
 
     @Override
     int run() throws IOException {
-        ServerAnswer response = send(KeyLine.get(listedKey(key)), KeyQuery.NONE.r(r));
+        KeyLine read = KeyLine.get(listedKey(key));
+        KeyQuery query = KeyQuery.NONE.r(r);
+        return watch
+                ? watch(client.client(), mode.addTo(query).pathOf(read), this::print)
+                : print(send(read, query));
+    }
+
+    private int print(ServerAnswer response) throws IOException {
         if (response.status() == CommandClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
@@ -56,6 +68,9 @@ public final class GetCommand extends AbstractKeyCommand {
             json(toJson(response));
         } else {
             System.out.write(response.http().bytes());
+            if (watch) {
+                System.out.println();
+            }
         }
         return OK;
     }

@@ -1,7 +1,10 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyPage;
+import dev.minidynamo.client.AnswerReader;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyLister;
 
 import org.jspecify.annotations.Nullable;
@@ -41,15 +44,30 @@ public final class ListCommand extends AbstractClientCommand {
             description = "The number of replicas that must answer.")
     private @Nullable String r;
 
+    @Option(
+            names = "--watch",
+            description =
+                    "Go on, and print the list again after each change, until Ctrl+C. An empty line"
+                            + " ends each list.")
+    private boolean watch;
+
     private long listed;
 
     @Override
-    int run() {
+    int run() throws IOException {
         Writer out = new OutputStreamWriter(StandardOutput.open(), StandardCharsets.UTF_8);
-        try (ProgressLine progress = new ProgressLine(ProgressLine.fitsBesideOutput())) {
-            new KeyLister(client.patientClient(), mode.addTo(KeyQuery.NONE.r(r)))
+        KeyQuery query = mode.addTo(KeyQuery.NONE.r(r));
+        byte[] beginning = AbstractKeyCommand.utf8(prefix);
+        try (ProgressLine progress = new ProgressLine(!watch && ProgressLine.fitsBesideOutput())) {
+            if (watch) {
+                return watch(
+                        client.client(),
+                        query.pathOfList(beginning, /* cursor= */ "", KeyLimits.MAX_PAGE_KEYS),
+                        answer -> printState(answer, out));
+            }
+            new KeyLister(client.patientClient(), query)
                     .forEachPage(
-                            AbstractKeyCommand.utf8(prefix),
+                            beginning,
                             page -> {
                                 progress.clear();
                                 print(page, out);
@@ -58,6 +76,19 @@ public final class ListCommand extends AbstractClientCommand {
             return OK;
         } catch (UncheckedIOException e) {
             return StandardOutput.statusAfterError();
+        }
+    }
+
+    private void printState(ServerAnswer answer, Writer out) throws IOException {
+        KeyPage page = AnswerReader.page(answer.http().bytes());
+        if (page == null) {
+            throw answer.notANode();
+        }
+        print(page.keys(), out);
+        out.write(System.lineSeparator());
+        out.flush();
+        if (page.cursor() != null) {
+            printError("more keys follow; --watch follows only these " + page.keys().size() + ".");
         }
     }
 

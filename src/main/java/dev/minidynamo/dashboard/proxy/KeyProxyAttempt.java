@@ -15,6 +15,7 @@ import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.NanoTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -42,7 +44,13 @@ final class KeyProxyAttempt extends Request.Wrapper {
     /** What Jetty's server accepts in a path or query, but its client does not. */
     private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
+    private static final Pattern WAIT = Pattern.compile("(?<=^|&)wait=[^&]*");
+
     private final RawRequest original;
+
+    /** How long the node may hold the request. A later attempt has only the rest of the time. */
+    private final long waitSeconds;
+
     private final List<NodeProcessView> nodes;
     private final HttpFields headers;
     private volatile boolean sent;
@@ -53,6 +61,12 @@ final class KeyProxyAttempt extends Request.Wrapper {
     KeyProxyAttempt(Request request, RawRequest original, List<NodeProcessView> nodes) {
         super(request);
         this.original = original;
+        long waitMillis = QueryParameters.waitMillisOf(original.method(), original.query());
+        this.waitSeconds =
+                Math.max(
+                        0,
+                        TimeUnit.MILLISECONDS.toSeconds(waitMillis)
+                                - NanoTime.secondsSince(request.getHeadersNanoTime()));
         this.nodes = nodes;
         this.headers = forNode(request, original.headers());
     }
@@ -95,7 +109,11 @@ final class KeyProxyAttempt extends Request.Wrapper {
 
     /** Returns the path and query, with the characters encoded that a URI must not contain. */
     String target() {
-        String target = original.path() + (original.query() == null ? "" : "?" + original.query());
+        String query = original.query();
+        if (query != null && waits()) {
+            query = WAIT.matcher(query).replaceFirst("wait=" + waitSeconds);
+        }
+        String target = original.path() + (query == null ? "" : "?" + query);
         return NOT_IN_URI
                 .matcher(target)
                 .replaceAll(illegal -> UriUtils.encode(illegal.group(), StandardCharsets.UTF_8));
@@ -112,6 +130,11 @@ final class KeyProxyAttempt extends Request.Wrapper {
         return new ByteBufferRequestContent(headers.get(HttpHeader.CONTENT_TYPE), parts);
     }
 
+    /** Whether the client has asked to wait for a change. */
+    boolean waits() {
+        return QueryParameters.waitMillisOf(original.method(), original.query()) > 0;
+    }
+
     long maxSilenceMillis() {
         long timeoutMillis = QueryParameters.timeoutMillisOf(original.query());
         if (KeyController.isBatch(original.method(), original.path(), original.query())) {
@@ -119,7 +142,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
         } else if (!KeyRequest.matches(original)) {
             timeoutMillis *= STEPS_OF_A_LIST;
         }
-        return timeoutMillis + GRACE_MILLIS;
+        return TimeUnit.SECONDS.toMillis(waitSeconds) + timeoutMillis + GRACE_MILLIS;
     }
 
     /** Records that the node may get the request. Must be called before the first byte is sent. */

@@ -8,6 +8,7 @@ import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.KeyController;
 
+import org.eclipse.jetty.client.DuplexConnectionPool;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
@@ -24,11 +25,17 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -43,6 +50,12 @@ import java.util.function.Supplier;
 public final class KeyProxyHandler extends ProxyHandler {
     /** The limit for each node. As many requests again may wait for one of these connections. */
     static final int MAX_CONNECTIONS = 256;
+
+    /** The limit for requests that wait for a change. They have connections of their own. */
+    static final int MAX_WAITING = 512;
+
+    /** Gives these requests another pool of connections to each node. */
+    private static final String WAITING_TAG = "waiting";
 
     /** More than the headers of a request or response that a node's default settings allow. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
@@ -71,6 +84,10 @@ public final class KeyProxyHandler extends ProxyHandler {
     private final ControlAccessFilter access;
     private final boolean readOnly;
     private final Duration readTimeout;
+    private final Semaphore waitingPlaces = new Semaphore(MAX_WAITING);
+    private final Set<org.eclipse.jetty.client.Request> waitingAtNodes =
+            ConcurrentHashMap.newKeySet();
+    private volatile boolean closing;
 
     /**
      * @param nodes returns the nodes to ask, in order
@@ -99,6 +116,9 @@ public final class KeyProxyHandler extends ProxyHandler {
         HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP(connector);
         transport.setHeaderCacheSize(0); // this cache would take 100 KiB for each connection
         transport.setHeaderCacheCaseSensitive(true); // keeps the case of content types
+        transport.setConnectionPoolFactory(node ->
+                new DuplexConnectionPool(
+                        node, node.getOrigin().getTag() == null ? MAX_CONNECTIONS : MAX_WAITING));
         return new HttpClient(transport);
     }
 
@@ -135,12 +155,43 @@ public final class KeyProxyHandler extends ProxyHandler {
             if (candidates.isEmpty()) {
                 throw unavailable(null);
             }
-            return super.handle(
-                    new KeyProxyAttempt(request, original, candidates), response, callback);
+            KeyProxyAttempt attempt = new KeyProxyAttempt(request, original, candidates);
+            if (attempt.waits()) {
+                takeWaitingPlace(request);
+            }
+            return super.handle(attempt, response, callback);
         } catch (ProblemException problem) {
             problem.toResponse().send(response, callback);
             return true;
         }
+    }
+
+    private void takeWaitingPlace(Request request) {
+        if (closing) {
+            throw stopping();
+        }
+        if (!waitingPlaces.tryAcquire()) {
+            throw ProblemException.retryLater(
+                    MAX_WAITING
+                            + " clients wait at the dashboard already; ask a node, or leave out"
+                            + " wait");
+        }
+        Request.addCompletionListener(request, _ -> waitingPlaces.release());
+    }
+
+    /**
+     * Answers the requests that wait, which would otherwise delay the shutdown and then be cut off.
+     */
+    @EventListener(ContextClosedEvent.class)
+    void endWaitingRequests() {
+        closing = true;
+        for (org.eclipse.jetty.client.Request toNode : waitingAtNodes) {
+            var _ = toNode.abort(new CancellationException());
+        }
+    }
+
+    private static ProblemException stopping() {
+        return ProblemException.retryLater("the dashboard is stopping");
     }
 
     /**
@@ -164,12 +215,20 @@ public final class KeyProxyHandler extends ProxyHandler {
     protected org.eclipse.jetty.client.Request newProxyToServerRequest(
             Request request, HttpURI unchanged) {
         KeyProxyAttempt attempt = (KeyProxyAttempt) request;
-        return getHttpClient()
-                .newRequest(URI.create(http.url(attempt.node().address())))
-                .method(attempt.getMethod())
-                .path(attempt.target())
-                .timeout(attempt.maxSilenceMillis() + readTimeout.toMillis(), TimeUnit.MILLISECONDS)
-                .onRequestBegin(_ -> attempt.markAsSent());
+        org.eclipse.jetty.client.Request toNode =
+                getHttpClient()
+                        .newRequest(URI.create(http.url(attempt.node().address())))
+                        .method(attempt.getMethod())
+                        .path(attempt.target())
+                        .timeout(
+                                attempt.maxSilenceMillis() + readTimeout.toMillis(),
+                                TimeUnit.MILLISECONDS)
+                        .onRequestBegin(_ -> attempt.markAsSent());
+        if (attempt.waits()) {
+            waitingAtNodes.add(toNode);
+            toNode.tag(WAITING_TAG).onComplete(_ -> waitingAtNodes.remove(toNode));
+        }
+        return toNode;
     }
 
     /** A dashboard that has asked for the secret sends the API token in its place. */
@@ -236,6 +295,8 @@ public final class KeyProxyHandler extends ProxyHandler {
             String detail =
                     attempt.node().id() + " did not answer; the write may still take effect";
             new ProblemException(502, detail).toResponse().send(response, callback);
+        } else if (closing && attempt.waits()) {
+            stopping().toResponse().send(response, callback);
         } else if (next == null) {
             unavailable(failure).toResponse().send(response, callback);
         } else {

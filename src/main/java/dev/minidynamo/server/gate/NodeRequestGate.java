@@ -3,11 +3,13 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.kv.QueryParameters;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -46,6 +48,10 @@ public final class NodeRequestGate extends RequestGate {
 
     private static final HttpField NO_SNIFF =
             new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
+
+    /** A browser that has stored an answer would add its ETag to the next request, and so wait. */
+    private static final HttpField NO_STORE =
+            new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
 
     /** Clients can store HTML pages. These must not run scripts or act with this node's origin. */
     private static final HttpField SANDBOX =
@@ -105,6 +111,7 @@ public final class NodeRequestGate extends RequestGate {
         private final Callback callback;
         private final NodeRoute route;
         private final boolean keyBatch;
+        private final boolean waits;
         private final RouteLimits routeLimits;
 
         Exchange(Request request, Response response, Callback callback) {
@@ -117,6 +124,10 @@ public final class NodeRequestGate extends RequestGate {
             HttpURI uri = request.getHttpURI();
             this.keyBatch =
                     KeyController.isBatch(request.getMethod(), uri.getPath(), uri.getQuery());
+            this.waits =
+                    route == NodeRoute.KEYS
+                            && QueryParameters.waitMillisOf(request.getMethod(), uri.getQuery())
+                                    > 0;
             RouteLimits usual = upload ? uploadLimits : Objects.requireNonNull(limits.get(route));
             this.routeLimits = keyBatch ? keyBatchLimits : usual;
         }
@@ -140,13 +151,16 @@ public final class NodeRequestGate extends RequestGate {
         }
 
         private void addHeaders() {
-            response.getHeaders().add(NO_CACHE).add(NO_SNIFF);
+            response.getHeaders().add(waits ? NO_STORE : NO_CACHE).add(NO_SNIFF);
             if (route == NodeRoute.KEYS) {
                 response.getHeaders().add(SANDBOX);
             }
         }
 
         private void dispatch(BufferedRequest buffered) {
+            if (waits) {
+                ConnectionLimiter.expectSilence(request);
+            }
             if (route.threads == NodeRoute.Threads.EVENT_LOOP) {
                 buffered.hideFailures();
                 callServlets(buffered);

@@ -40,6 +40,13 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
         /** Bounds the time for which {@link ConnectionLimiter} occupies the event loop. */
         private static final int MAX_CONNECTIONS = 8192;
 
+        /**
+         * Returns how many clients may wait. A quarter of the connections is left to all others.
+         */
+        public int maxWaiting() {
+            return Math.min(maxConnections, ConnectionLimiter.maxByOpenFiles()) * 3 / 4;
+        }
+
         /** Returns the limits that fit this process's heap. */
         public static Limits forValueSize(int maxValueBytes) {
             long heap = Runtime.getRuntime().maxMemory();

@@ -28,6 +28,20 @@ public final class BufferedResponse {
         this.status = status;
     }
 
+    public int status() {
+        return status;
+    }
+
+    /** Returns a header, or an empty text if it is missing. */
+    public String header(String name) {
+        for (int i = 0; i < headers.size(); i += 2) {
+            if (headers.get(i).equals(name)) {
+                return headers.get(i + 1);
+            }
+        }
+        return "";
+    }
+
     public BufferedResponse header(String name, String value) {
         headers.add(name);
         headers.add(value);

@@ -8,6 +8,7 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.IdleTimeout;
 import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +76,9 @@ public final class ConnectionLimiter implements Connection.Listener {
      * make.
      */
     private static long idleMillis(Connection connection) {
+        if (isWaiting(connection)) {
+            return Long.MIN_VALUE;
+        }
         long silentMillis =
                 socketOf(connection) instanceof IdleTimeout socket ? socket.getIdleFor() : 0;
         boolean inRequest =
@@ -92,6 +96,20 @@ public final class ConnectionLimiter implements Connection.Listener {
                         instanceof UnixOperatingSystemMXBean unix
                 ? (int) Math.min(unix.getMaxFileDescriptorCount() / 2, Integer.MAX_VALUE)
                 : Integer.MAX_VALUE;
+    }
+
+    /** Records that a request waits for a change, so that its connection is not idle meanwhile. */
+    public static void expectSilence(Request request) {
+        Connection connection = request.getConnectionMetaData().getConnection();
+        if (socketOf(connection) instanceof EventLoopConnector.Client client) {
+            client.waitingRequest = connection.getMessagesIn();
+        }
+    }
+
+    private static boolean isWaiting(Connection connection) {
+        return socketOf(connection) instanceof EventLoopConnector.Client client
+                && client.waitingRequest == connection.getMessagesIn()
+                && connection.getMessagesIn() > connection.getMessagesOut();
     }
 
     private void warnOnce() {

@@ -99,6 +99,9 @@ public final class EventLoopConnector extends ServerConnector {
          */
         private volatile int readsLeft;
 
+        /** The number of the last request on this connection that waits for a change. */
+        volatile long waitingRequest = -1;
+
         Client(SocketChannel channel, SelectionKey key) {
             super(channel, null, key, EventLoopConnector.this.getScheduler());
             this.key = key;

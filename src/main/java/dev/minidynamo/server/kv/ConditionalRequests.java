@@ -5,8 +5,10 @@ import dev.minidynamo.server.http.ProblemException;
 import org.eclipse.jetty.http.HttpDateTime;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,25 @@ final class ConditionalRequests {
                 : Math.min(end - SECOND_MILLIS, startOfSecond(nowMillis));
     }
 
+    /** Whether {@code If-None-Match} names the ETag of a list or of several values. */
+    static boolean isNotModified(HttpFields headers, String etag) {
+        return matchesWeakly(headers, HttpHeader.IF_NONE_MATCH, etag);
+    }
+
+    /** Returns the test whether a client has the answer with a tag; null stands for 404. */
+    static Predicate<@Nullable String> knownAnswers(HttpFields headers) {
+        if (headers.contains(HttpHeader.IF_NONE_MATCH)) {
+            return tag -> tag != null && isNotModified(headers, KeyResponses.etag(tag));
+        }
+        boolean unconditional =
+                Stream.of(
+                                HttpHeader.IF_MATCH,
+                                HttpHeader.IF_MODIFIED_SINCE,
+                                HttpHeader.IF_UNMODIFIED_SINCE)
+                        .noneMatch(headers::contains);
+        return tag -> tag == null && unconditional;
+    }
+
     private static long startOfSecond(long millis) {
         return millis / SECOND_MILLIS * SECOND_MILLIS;
     }
@@ -73,10 +94,14 @@ final class ConditionalRequests {
         return tags(headers, header).anyMatch(tag -> tag.equals(etag) || tag.equals("*"));
     }
 
-    /** Like {@link #matchesStrongly}, but also accepts a tag that is marked as weak. */
+    /**
+     * Like {@link #matchesStrongly}, but also accepts a tag that is marked as weak, or that Jetty
+     * has marked as compressed.
+     */
     private static boolean matchesWeakly(HttpFields headers, HttpHeader header, String etag) {
         return tags(headers, header)
                 .map(tag -> tag.startsWith("W/") ? tag.substring(2) : tag)
+                .map(tag -> tag.replace("--gzip\"", "\""))
                 .anyMatch(tag -> tag.equals(etag) || tag.equals("*"));
     }
 

@@ -55,7 +55,7 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
         }
         if (parameter.getParameterType() == KeyController.ReadRequest.class
                 && ListKeysRequest.matches(request)) {
-            return ListKeysRequest.of(request.query(), ringView, options);
+            return ListKeysRequest.of(request, ringView, options);
         }
         KeyRequest parsed = KeyRequest.of(request, ringView, options);
         KeyRequest.checkContext(

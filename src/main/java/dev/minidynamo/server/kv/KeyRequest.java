@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
  * @param kind the method; {@code HEAD} counts as GET
  * @param ttlMillis the time until the value expires, or 0 if it does not expire
  * @param expiresAtMillis the time at which it expires, if the client gave this instead
+ * @param waitMillis how long a read may wait for a change
  */
 public record KeyRequest(
         Kind kind,
@@ -37,6 +38,7 @@ public record KeyRequest(
         String contentType,
         long ttlMillis,
         long expiresAtMillis,
+        long waitMillis,
         HttpFields headers,
         byte[] body)
         implements KeyController.ReadRequest {
@@ -53,7 +55,7 @@ public record KeyRequest(
     static final List<String> PUT_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain", "ttl", "expires");
     static final List<String> GET_PARAMETERS =
-            List.of("key", "r", "w", "mode", "timeout", "explain", "repair");
+            List.of("key", "r", "w", "mode", "timeout", "explain", "repair", "wait");
     private static final List<String> DELETE_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
@@ -97,14 +99,20 @@ public record KeyRequest(
         if (kind != Kind.GET) {
             ConditionalRequests.refuseUnsupportedHeaders(headers);
         }
+        long waitMillis = query.waitMillis();
+        boolean explained = query.flag("explain", false);
+        if (explained && waitMillis > 0) {
+            throw ProblemException.badRequest("wait and explain exclude each other");
+        }
         return new KeyRequest(
                 kind,
                 key,
                 options,
-                query.flag("explain", false),
+                explained,
                 kind == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 TimeUnit.SECONDS.toMillis(ttlSeconds),
                 expiresAtMillis(query, ringView),
+                waitMillis,
                 headers,
                 request.body());
     }

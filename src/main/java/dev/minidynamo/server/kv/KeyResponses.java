@@ -10,6 +10,7 @@ import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.coordinator.waiting.ReadState;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -26,6 +27,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -74,7 +76,11 @@ final class KeyResponses {
     /** Returns the answer to a request for a page of keys. */
     BufferedResponse page(ListKeysRequest request, ListOutcome outcome) {
         return switch (outcome) {
-            case ListOutcome.Page page -> new BufferedResponse(200).json(request.json(page));
+            case ListOutcome.Page page ->
+                    tagged(
+                            ReadState.of(page),
+                            request.headers(),
+                            () -> new BufferedResponse(200).json(request.json(page)));
             case ListOutcome.Unavailable(String why, int answered, int needed) ->
                     ProblemException.retryLater(
                                     "%s (%d answered, R=%d)".formatted(why, answered, needed))
@@ -94,7 +100,15 @@ final class KeyResponses {
                     case ReadOutcome.Several several ->
                             (several.alive().size() == 1
                                             ? value(several.alive().getFirst(), headers, nowMillis)
-                                            : SiblingResponses.multipleChoices(several, headers))
+                                            : tagged(
+                                                            ReadState.of(several),
+                                                            headers,
+                                                            () ->
+                                                                    SiblingResponses
+                                                                            .multipleChoices(
+                                                                                    several,
+                                                                                    headers))
+                                                    .header("Vary", "Accept"))
                                     .header(
                                             KeyHeaders.CONTEXT,
                                             contextCodec.get().ofRead(key, several.held()));
@@ -107,6 +121,16 @@ final class KeyResponses {
                                     .toResponse();
                 };
         return withReplicaHeaders(answer, outcome.replicas(), outcome.rounds().strict());
+    }
+
+    /** Adds the ETag to a page or to several values; answers 304 if the client has them. */
+    private static BufferedResponse tagged(
+            ReadState state, HttpFields headers, Supplier<BufferedResponse> whole) {
+        String etag = etag(Objects.requireNonNull(state.tag()));
+        return (ConditionalRequests.isNotModified(headers, etag)
+                        ? new BufferedResponse(304)
+                        : whole.get())
+                .header("ETag", etag);
     }
 
     private BufferedResponse notFound(Key key, @Nullable Cell winner) {
@@ -276,7 +300,11 @@ final class KeyResponses {
     }
 
     static String etag(Version version) {
-        return '"' + version.toString() + '"';
+        return etag(version.toString());
+    }
+
+    static String etag(String tag) {
+        return '"' + tag + '"';
     }
 
     private static ExplainResponse.Replica replica(ReplicaAnswer answer) {

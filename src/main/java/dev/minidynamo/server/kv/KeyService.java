@@ -60,6 +60,7 @@ public class KeyService {
     private final BulkRequestRunner bulk = new BulkRequestRunner();
     private final EventLoopCaller bulkCaller;
     private final KeyResponses keyResponses;
+    private final WaitingRequests waiting;
     private final Semaphore keyPermits;
     private final Semaphore listPermits;
 
@@ -76,12 +77,17 @@ public class KeyService {
         this.api = options;
         this.bulkCaller = new EventLoopCaller(loop, MAX_BULK_MILLIS);
         this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView::contextCodec);
+        this.waiting =
+                new WaitingRequests(coordinator, loop, keyResponses, options.limits().maxWaiting());
         this.keyPermits = new Semaphore(options.limits().maxOperations());
         this.listPermits =
                 new Semaphore(Math.ceilDiv(options.limits().maxOperations(), OPERATIONS_PER_LIST));
     }
 
     public CompletableFuture<BufferedResponse> get(KeyRequest request) {
+        if (request.waitMillis() > 0) {
+            return waiting.get(request);
+        }
         return this.<ReadOutcome>run(
                 keyPermits,
                 request.options(),
@@ -106,6 +112,9 @@ public class KeyService {
     }
 
     CompletableFuture<BufferedResponse> list(ListKeysRequest request) {
+        if (request.waitMillis() > 0) {
+            return waiting.list(request);
+        }
         Consumer<Consumer<ListOutcome>> list =
                 done ->
                         coordinator.list(

@@ -16,13 +16,19 @@ import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.ListKeys;
 
+import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** A request {@code GET /kv?prefix=}, which lists a range of keys, page by page. */
-record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions options)
+record ListKeysRequest(
+        ListKeys page,
+        boolean withValues,
+        OperationOptions options,
+        long waitMillis,
+        HttpFields headers)
         implements KeyController.ReadRequest {
 
     /** Keeps the answer short for someone who tries the route in a terminal. */
@@ -41,7 +47,8 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
                     "mode",
                     "timeout",
                     "repair",
-                    "complete");
+                    "complete",
+                    "wait");
 
     /** Whether a request lists keys, rather than reading one. */
     static boolean matches(RawRequest request) {
@@ -53,9 +60,8 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
                 && (query == null || !(query.startsWith("key=") || query.contains("&key=")));
     }
 
-    static ListKeysRequest of(
-            @Nullable String rawQuery, LocalNodeRingView ringView, ApiOptions options) {
-        QueryParameters query = new QueryParameters(rawQuery, PARAMETERS);
+    static ListKeysRequest of(RawRequest request, LocalNodeRingView ringView, ApiOptions options) {
+        QueryParameters query = new QueryParameters(request.query(), PARAMETERS);
         byte[] prefix = bound(query, "prefix");
         byte[] end = bound(query, "end");
         KeyRange fromStart = KeyRange.ofPrefix(prefix).from(bound(query, "start"));
@@ -73,7 +79,9 @@ record ListKeysRequest(ListKeys page, boolean withValues, OperationOptions optio
                                 query.timeoutMillis(options),
                                 /* context= */ null,
                                 query.flag("repair", true))
-                        .withComplete(query.flag("complete", false)));
+                        .withComplete(query.flag("complete", false)),
+                query.waitMillis(),
+                request.headers());
     }
 
     /** Returns a parameter that limits the keys; empty if it is missing. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +104,24 @@ public final class QueryParameters {
                     .number("timeout", 1, MAX_TIMEOUT_MILLIS, defaultMillis);
         } catch (ProblemException invalid) {
             return defaultMillis;
+        }
+    }
+
+    long waitMillis() {
+        return TimeUnit.SECONDS.toMillis(number("wait", 0, KeyLimits.MAX_WAIT_SECONDS, 0));
+    }
+
+    /** Returns how long a node may hold a request; 0 if it does not wait, or is not valid. */
+    public static long waitMillisOf(String method, @Nullable String raw) {
+        if (raw == null
+                || !raw.contains("wait=")
+                || !(method.equals("GET") || method.equals("HEAD"))) {
+            return 0;
+        }
+        try {
+            return new QueryParameters(raw, ALL).waitMillis();
+        } catch (ProblemException invalid) {
+            return 0;
         }
     }
 

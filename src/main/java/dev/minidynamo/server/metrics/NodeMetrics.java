@@ -106,6 +106,10 @@ final class NodeMetrics {
                         "bytes",
                         "Bytes of values in unfinished requests"),
                 CoordinatorStatus::inFlightBytes);
+        coordinator.gauge(
+                new MetricDefinition(
+                        "dynamo.waiting", "requests", "Reads and lists that wait for a change"),
+                CoordinatorStatus::waiting);
     }
 
     private static void store(StatusMeterRegistrar<StoreStatus> store) {

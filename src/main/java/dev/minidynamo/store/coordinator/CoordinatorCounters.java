@@ -91,7 +91,7 @@ final class CoordinatorCounters {
         }
     }
 
-    CoordinatorStatus status(long inFlightBytes) {
+    CoordinatorStatus status(long inFlightBytes, int waiting) {
         List<ModeStatus> statuses =
                 Arrays.stream(QuorumMode.values())
                         .map(m -> modes.get(m.ordinal()).status(m))
@@ -105,6 +105,7 @@ final class CoordinatorCounters {
                 repairs,
                 repairsSkipped,
                 inFlightBytes,
+                waiting,
                 latency(readLatency),
                 latency(writeLatency),
                 statuses);

@@ -12,6 +12,7 @@ import java.util.List;
  *     that failed because of full disks
  * @param repairsSkipped the number of background repairs that were left to anti-entropy, because
  *     too many were under way
+ * @param waiting the number of clients that wait for a change; 0 from older nodes
  */
 public record CoordinatorStatus(
         long written,
@@ -22,6 +23,7 @@ public record CoordinatorStatus(
         long repairs,
         long repairsSkipped,
         long inFlightBytes,
+        int waiting,
         Latency readLatency,
         Latency writeLatency,
         List<ModeStatus> modes) {

@@ -12,6 +12,10 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.coordinator.waiting.ReadState;
+import dev.minidynamo.store.coordinator.waiting.WaitSubject;
+import dev.minidynamo.store.coordinator.waiting.WaitingClient;
+import dev.minidynamo.store.coordinator.waiting.WaitingReads;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -67,6 +71,7 @@ public class QuorumCoordinator implements SingleKeyOperations {
     private final DotChainCache chains;
     private final ReadRepairer repairer;
     private final OperationWindow window;
+    private final WaitingReads waiting;
 
     private Scheduler.Timer latencyTimer = () -> {};
     private boolean stopped;
@@ -95,6 +100,7 @@ public class QuorumCoordinator implements SingleKeyOperations {
         this.repairer = new ReadRepairer(transport, clock, counters, limits.youngMillis());
         this.window =
                 new OperationWindow(scheduler, limits.maxInFlightBytes() / WINDOW_MEMORY_DIVISOR);
+        this.waiting = new WaitingReads(self, ring, scheduler, clock, versionSource::nowMillis);
     }
 
     /** Creates a new coordinator with the same dependencies as another one; for subclasses. */
@@ -183,7 +189,8 @@ public class QuorumCoordinator implements SingleKeyOperations {
         RoundRunner runner = newRunner(options);
         Consumer<ReadOutcome> answer =
                 outcome -> {
-                    if (!(options.tentative() && outcome.failedUnderOverload())) {
+                    if (!options.repeated()
+                            && !(options.tentative() && outcome.failedUnderOverload())) {
                         counters.countRead(
                                 options.mode(), outcome, runner.deadline().elapsedNanos());
                     }
@@ -258,9 +265,13 @@ public class QuorumCoordinator implements SingleKeyOperations {
                 limits.fallbackAfterMillis());
     }
 
-    /** Lets batches and lists run fewer operations for a moment, so that single ones wait less. */
+    /**
+     * Lets batches, lists and repeated reads run fewer operations for a moment, so that single ones
+     * wait less.
+     */
     public void favourSingleRequests() {
         window.shrink();
+        waiting.onOtherRequest();
     }
 
     /** Carries out many puts, gets and deletes; see {@link BatchOperation}. */
@@ -280,7 +291,9 @@ public class QuorumCoordinator implements SingleKeyOperations {
             Consumer<ListOutcome> done) {
         Consumer<ListOutcome> answer =
                 outcome -> {
-                    counters.countList(options.mode(), outcome);
+                    if (!options.repeated()) {
+                        counters.countList(options.mode(), outcome);
+                    }
                     done.accept(outcome);
                 };
         new ListOperation(
@@ -298,6 +311,34 @@ public class QuorumCoordinator implements SingleKeyOperations {
                         bytesInFlight.newShare(),
                         answer)
                 .start();
+    }
+
+    /**
+     * Reads a key until the client lacks the answer, or its time is over; see {@link WaitingReads}.
+     */
+    public void awaitKey(Key key, OperationOptions options, WaitingClient<ReadOutcome> client) {
+        waiting.add(
+                new WaitSubject.OfKey(key, options),
+                (each, done) -> get(key, each, done),
+                ReadState::of,
+                client);
+    }
+
+    /** Like {@link #awaitKey}, for one page of a list. */
+    public void awaitList(
+            Request.ListKeys page,
+            boolean withValues,
+            OperationOptions options,
+            WaitingClient<ListOutcome> client) {
+        waiting.add(
+                new WaitSubject.OfRange(page, withValues, options),
+                (each, done) -> list(page, withValues, each, done),
+                ReadState::of,
+                client);
+    }
+
+    public WaitingReads waiting() {
+        return waiting;
     }
 
     /** Sends a request to several nodes; {@code done} gets all replies at once, sorted by node. */
@@ -336,6 +377,6 @@ public class QuorumCoordinator implements SingleKeyOperations {
     }
 
     public CoordinatorStatus status() {
-        return counters.status(bytesInFlight.total());
+        return counters.status(bytesInFlight.total(), waiting.clients());
     }
 }

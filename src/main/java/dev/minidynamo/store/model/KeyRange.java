@@ -46,6 +46,18 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
                 && (end == null || Bytes.compare(key.bytes(), end) < 0);
     }
 
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof KeyRange range
+                && Arrays.equals(start, range.start)
+                && Arrays.equals(end, range.end);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(start) + Arrays.hashCode(end);
+    }
+
     public boolean isEmpty() {
         return end != null && Bytes.compare(start, end) >= 0;
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
@@ -45,6 +46,11 @@ public final class StoreQueries {
     /** Adds a listener. It is called now for every existing entry, and later for every change. */
     public void onChange(IndexChangeListener listener) {
         index.listen(listener);
+    }
+
+    /** Sets the listener that gets the key of each new cell, once reads can find it. */
+    public void onWritten(Consumer<Key> listener) {
+        index.onPut(listener);
     }
 
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */

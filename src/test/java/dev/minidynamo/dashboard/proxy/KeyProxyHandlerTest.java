@@ -236,6 +236,40 @@ class KeyProxyHandlerTest {
     }
 
     @Test
+    void requestsThatWaitHaveALimitAndConnectionsOfTheirOwn() throws Exception {
+        start(
+                node(exchange -> {
+                    if (String.valueOf(exchange.getRequestURI().getQuery()).contains("wait")) {
+                        end.await();
+                    }
+                    exchange.sendResponseHeaders(204, -1);
+                }));
+        for (int i = 1; i <= KeyProxyHandler.MAX_WAITING; i++) {
+            begin("/kv/a?wait=60");
+            int begun = i;
+            if (i % 64 == 0) {
+                await().until(() -> received.size() == begun);
+            }
+        }
+
+        assertThat(send("GET", "/kv/a?wait=60", "", "").text())
+                .contains("512 clients wait at the dashboard");
+        assertThat(send("GET", "/kv/a", "", "").status()).isEqualTo(204);
+        end.countDown();
+        await().until(() -> send("GET", "/kv/a?wait=60", "", "").status() == 204);
+    }
+
+    @Test
+    void theNextNodeGetsOnlyTheRestOfAWait() throws Exception {
+        start(silent(), echoing());
+
+        assertThat(send("GET", "/kv/a?timeout=1&wait=1", "", "").status()).isEqualTo(200);
+
+        assertThat(received).hasSize(2);
+        assertThat(received.getLast().getRequestURI().getQuery()).isEqualTo("timeout=1&wait=0");
+    }
+
+    @Test
     void slowClientsBlockNoOthersAndCauseNoNodeTimeout() throws Exception {
         NodeProcessView large = large(new CountDownLatch(1));
         start(large);

@@ -53,6 +53,7 @@ class ExplainResponseBuilderTest {
                         "",
                         0,
                         Cell.NEVER,
+                        0,
                         HttpFields.EMPTY,
                         new byte[0]);
         ReadOutcome outcome = new ReadOutcome.Several(held, held.values(), rounds);

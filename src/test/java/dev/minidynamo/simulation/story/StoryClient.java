@@ -1,5 +1,7 @@
 package dev.minidynamo.simulation.story;
 
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
 import dev.minidynamo.simulation.invariants.StoryMonitor;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.bulk.BatchLine;
@@ -11,6 +13,7 @@ import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.coordinator.waiting.WaitingClient;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.PlanStep;
@@ -19,6 +22,7 @@ import dev.minidynamo.teaching.simulator.SimNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Sends requests to one node without waiting for their answers, which the invariants check. */
@@ -103,6 +107,37 @@ public final class StoryClient {
                         options,
                         monitor.lists().beginPage(listing, after, options).andThen(answer)));
         return answer;
+    }
+
+    /** Waits while a key has the answer with a tag; null stands for no value. */
+    public PendingAnswer<ReadOutcome> awaitKey(
+            Key key, String tag, long waitMillis, OperationOptions options) {
+        return pending(done ->
+                send(node ->
+                        node.awaitKey(
+                                key,
+                                options,
+                                new WaitingClient<>(
+                                        waitMillis,
+                                        found -> Objects.equals(found, tag),
+                                        monitor.beginRead(
+                                                        machine,
+                                                        key,
+                                                        options,
+                                                        waitMillis + seconds(2))
+                                                .andThen(done)))));
+    }
+
+    /** Waits while the first hundred keys of a range have this tag. */
+    public PendingAnswer<ListOutcome> awaitList(
+            StoryRange range, String tag, long waitMillis, OperationOptions options) {
+        return pending(done ->
+                send(node ->
+                        node.awaitList(
+                                range.page(100),
+                                /* withValues= */ true,
+                                options,
+                                new WaitingClient<>(waitMillis, tag::equals, done))));
     }
 
     public void batch(List<BatchLine> lines, BatchListener listener) {

@@ -228,7 +228,8 @@ public final class ListOperation {
                                 options.timeoutMillis(),
                                 /* context= */ null,
                                 /* repairs= */ withValues && options.repairs())
-                        .withComplete(options.complete());
+                        .withComplete(options.complete())
+                        .withRepeated(options.repeated());
 
         private ListOutcome.@Nullable Unavailable failure;
         private long valueBytes;

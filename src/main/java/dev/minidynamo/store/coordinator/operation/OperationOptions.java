@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     because its {@link BatchOperation} will repeat it
  * @param complete whether a read or a list hears every member that is up, so that it finds each
  *     acknowledged write (P16)
+ * @param repeated whether the node repeats the read for a client that waits. It is then left out of
+ *     the counts of requests, and of replays
  */
 public record OperationOptions(
         int quorum,
@@ -27,7 +29,8 @@ public record OperationOptions(
         boolean repairs,
         long deadlineMillis,
         boolean tentative,
-        boolean complete) {
+        boolean complete,
+        boolean repeated) {
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -38,7 +41,7 @@ public record OperationOptions(
             @Nullable Siblings context,
             boolean repairs,
             long deadlineMillis) {
-        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, false);
+        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, false, false);
     }
 
     public OperationOptions(
@@ -61,22 +64,67 @@ public record OperationOptions(
 
     public OperationOptions withContext(@Nullable Siblings read) {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, tentative, complete);
+                quorum,
+                mode,
+                timeoutMillis,
+                read,
+                repairs,
+                deadlineMillis,
+                tentative,
+                complete,
+                repeated);
     }
 
     public OperationOptions withDeadline(long millis) {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, context, repairs, millis, tentative, complete);
+                quorum,
+                mode,
+                timeoutMillis,
+                context,
+                repairs,
+                millis,
+                tentative,
+                complete,
+                repeated);
     }
 
     public OperationOptions asTentative() {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, true, complete);
+                quorum,
+                mode,
+                timeoutMillis,
+                context,
+                repairs,
+                deadlineMillis,
+                true,
+                complete,
+                repeated);
     }
 
     public OperationOptions withComplete(boolean hearsAll) {
         return new OperationOptions(
-                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, tentative, hearsAll);
+                quorum,
+                mode,
+                timeoutMillis,
+                context,
+                repairs,
+                deadlineMillis,
+                tentative,
+                hearsAll,
+                repeated);
+    }
+
+    public OperationOptions withRepeated(boolean again) {
+        return new OperationOptions(
+                quorum,
+                mode,
+                timeoutMillis,
+                context,
+                repairs,
+                deadlineMillis,
+                tentative,
+                complete,
+                again);
     }
 
     public boolean hasDeadline() {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -51,6 +52,8 @@ public final class KeyIndex {
 
     /** Null while the log is opened, because ordering all keys at once is faster. */
     private @Nullable KeyOrder order;
+
+    private Consumer<Key> putListener = _ -> {};
 
     private long changes;
 
@@ -163,6 +166,11 @@ public final class KeyIndex {
                 next.changed(leaf, 0, visibleHash(slot));
             }
         }
+    }
+
+    /** Sets the listener that gets the key of each new cell. */
+    public void onPut(Consumer<Key> listener) {
+        putListener = listener;
     }
 
     public IndexBucket bucket(int leaf) {
@@ -313,6 +321,7 @@ public final class KeyIndex {
         count(slot, 1);
         updateOrder(slot, hadValue, deadSinceBefore);
         notifyListeners(leaf, before, slot.hash());
+        putListener.accept(record.key());
     }
 
     private void updateOrder(Slot slot, boolean hadValue, long deadSinceBefore) {

@@ -59,7 +59,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
         super.get(
                 key,
                 options,
-                buffer.isNoted(key)
+                buffer.isNoted(key) && !options.repeated()
                         ? noted(key, Operation.READ, "", outcome -> answer(key, outcome), done)
                         : done);
     }

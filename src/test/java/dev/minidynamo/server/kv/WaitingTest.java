@@ -1,0 +1,179 @@
+package dev.minidynamo.server.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** The parameter {@code wait} at one node that has eight connections and two operations. */
+class WaitingTest {
+
+    private static final ApiOptions SMALL =
+            new ApiOptions(
+                    new ApiOptions.Limits(1 << 20, 2, 1 << 20, 8),
+                    ApiOptions.Timeouts.DEFAULT,
+                    QuorumMode.SLOPPY,
+                    TestNode.OPEN);
+
+    private static TestNode node;
+
+    private final List<RawHttp.Kept> connections = new ArrayList<>();
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.withCarts(SMALL);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+        assertThat(node.bugs).isEmpty();
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        for (RawHttp.Kept connection : connections) {
+            connection.close();
+        }
+    }
+
+    private static RawHttp.Answer get(String target, String headers) throws IOException {
+        return RawHttp.send(node.port(), "GET", target, headers, new byte[0]);
+    }
+
+    private static void put(String key) throws IOException {
+        byte[] value = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
+        assertThat(RawHttp.send(node.port(), "PUT", "/kv/" + key, "", value).status())
+                .isEqualTo(204);
+        node.signal(key);
+    }
+
+    private static String has(String etag) {
+        return "If-None-Match: " + etag + "\r\n";
+    }
+
+    private RawHttp.Kept connect(TestNode at) throws IOException {
+        connections.add(new RawHttp.Kept(at.port()));
+        return connections.getLast();
+    }
+
+    private RawHttp.Kept begin(TestNode at, String target, String headers) throws IOException {
+        int before = at.waitingClients();
+        RawHttp.Kept connection = connect(at);
+        connection.send("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n");
+        await().pollDelay(Duration.ZERO).until(() -> at.waitingClients() > before);
+        return connection;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/kv/a?r=1, a, 200",
+        "/kv?key=b, b, 200",
+        "/kv?prefix=c&values=true, c, 200",
+        "/kv?start=d&end=e&reverse=true, d, 200",
+        "/kv/cart/e?r=1, cart/e, 300"
+    })
+    void anAnswerIsHeldUntilItChangesOrTheTimeIsOver(String target, String key, int status)
+            throws IOException {
+        put(key);
+        put(key);
+        String etag = get(target, "").header("ETag");
+        assertThat(get(target, has(etag)).status()).isEqualTo(304);
+        assertThat(get(target + "&wait=60", "").status())
+                .as("without a condition")
+                .isEqualTo(status);
+
+        RawHttp.Kept unchanged = begin(node, target + "&wait=30", has(etag));
+        node.advance(Duration.ofSeconds(30));
+        RawHttp.Answer late = unchanged.answer(true);
+        RawHttp.Kept waiting = begin(node, target + "&wait=60", has(etag));
+        put(key);
+        RawHttp.Answer changed = waiting.answer();
+
+        assertThat(late.status()).isEqualTo(304);
+        assertThat(late.header("ETag")).isEqualTo(etag);
+        assertThat(changed.status()).isEqualTo(status);
+        assertThat(changed.header("ETag"))
+                .isNotEqualTo(etag)
+                .isEqualTo(get(target, "").header("ETag"));
+        assertThat(changed.header("Cache-Control")).isEqualTo("no-store");
+    }
+
+    @Test
+    void theTagOfACompressedPageIsRecognised() throws IOException {
+        String etag = get("/kv?prefix=none", "").header("ETag");
+
+        assertThat(get("/kv?prefix=none", has(etag.replaceFirst("\"$", "--gzip\""))).status())
+                .isEqualTo(304);
+    }
+
+    @Test
+    void aMissingKeyIsNewsOnlyForAClientWithATag() throws IOException {
+        assertThat(get("/kv/missing?wait=60", has("\"1-n1\"")).status()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET, /kv/a?wait=61",
+        "GET, /kv/a?wait=-1",
+        "GET, /kv/a?wait=5s",
+        "GET, /kv?wait=",
+        "GET, /kv/a?wait=1&explain=true",
+        "PUT, /kv/a?wait=1"
+    })
+    void aWrongWaitIsNamed(String method, String target) throws IOException {
+        RawHttp.Answer answer = RawHttp.send(node.port(), method, target, "", new byte[0]);
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("wait");
+    }
+
+    @Test
+    void tooManyClientsAreRefusedWhileOtherRequestsGoOnAndDisplaceNoneOfThem() throws IOException {
+        List<RawHttp.Kept> waiting = new ArrayList<>();
+        for (int i = 0; i < SMALL.limits().maxWaiting(); i++) {
+            waiting.add(begin(node, "/kv/wanted?wait=60", ""));
+        }
+        RawHttp.Answer refused = get("/kv/wanted?wait=60", "");
+        for (int i = 0; i < SMALL.limits().maxConnections(); i++) {
+            connect(node);
+        }
+
+        put("wanted");
+
+        assertThat(refused.status()).isEqualTo(503);
+        assertThat(refused.text()).contains("6 clients wait at this node already");
+        for (RawHttp.Kept client : waiting) {
+            assertThat(client.answer().status()).isEqualTo(200);
+        }
+        assertThat(get("/kv/wanted?wait=60", "").status()).as("the places are free").isEqualTo(200);
+    }
+
+    @Test
+    void aNodeThatStopsAnswersFirst() throws IOException {
+        try (TestNode stopping = TestNode.withCarts()) {
+            RawHttp.Kept waiting = begin(stopping, "/kv/a?wait=60", "");
+
+            stopping.endServing();
+
+            assertThat(waiting.answer().status()).isEqualTo(404);
+        }
+    }
+}
