@@ -2,7 +2,7 @@ package dev.minidynamo;
 
 import dev.minidynamo.cli.servers.DashboardProcessConfiguration;
 import dev.minidynamo.cli.servers.MainCommand;
-import dev.minidynamo.cli.servers.NodeApplication;
+import dev.minidynamo.server.NodeApplication;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;

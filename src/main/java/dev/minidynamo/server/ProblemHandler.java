@@ -1,6 +1,5 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.gate.BadFormFilter;
 import dev.minidynamo.server.http.ProblemException;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -80,7 +79,7 @@ final class ProblemHandler implements HandlerExceptionResolver {
             case ErrorResponse error -> ofSpring(error);
             case MultipartException _ -> ProblemException.badForm();
             default ->
-                    BadFormFilter.isBadForm(exception)
+                    ProblemException.isBadForm(exception)
                             ? ProblemException.badForm()
                             : unexpected(exception);
         };

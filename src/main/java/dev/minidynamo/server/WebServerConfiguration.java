@@ -14,6 +14,10 @@ import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 
+import io.micrometer.observation.ObservationRegistry;
+
+import jakarta.servlet.Filter;
+
 import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
 import org.eclipse.jetty.io.Connection;
@@ -23,29 +27,21 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
-import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
-import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
-import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.web.filter.RequestContextFilter;
+import org.springframework.web.filter.ServerHttpObservationFilter;
 
 /** Configures the web server of a node, Jetty, to run on the node's event loop. */
 @Configuration(proxyBeanMethods = false)
-@Import({
-    ApplicationAvailabilityAutoConfiguration.class,
-    HttpErrorCounter.class,
-    LifecycleAutoConfiguration.class,
-    PropertyPlaceholderAutoConfiguration.class,
-    SslAutoConfiguration.class,
-    JettyServletWebServerAutoConfiguration.class
-})
+@Import(HttpErrorCounter.class)
 class WebServerConfiguration {
 
     @Bean
@@ -72,6 +68,30 @@ class WebServerConfiguration {
                 keyService,
                 ActuatorPaths.of(environment),
                 multipart.getMaxRequestSize().toBytes());
+    }
+
+    /**
+     * Switches off a filter of Spring Boot that costs time for each key. The servlet provides the
+     * current request to controllers by itself.
+     */
+    @Bean
+    FilterRegistrationBean<RequestContextFilter> noRequestContextFilter() {
+        return disabled(new RequestContextFilter());
+    }
+
+    /** Switches off the filter that observes each request, unless its metric is wanted. */
+    @Bean
+    @ConditionalOnBooleanProperty(
+            name = "management.metrics.enable.http.server.requests",
+            havingValue = false)
+    FilterRegistrationBean<ServerHttpObservationFilter> noObservationFilter() {
+        return disabled(new ServerHttpObservationFilter(ObservationRegistry.NOOP));
+    }
+
+    private static <T extends Filter> FilterRegistrationBean<T> disabled(T filter) {
+        FilterRegistrationBean<T> registration = new FilterRegistrationBean<>(filter);
+        registration.setEnabled(false);
+        return registration;
     }
 
     @Bean

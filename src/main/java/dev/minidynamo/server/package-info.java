@@ -1,6 +1,6 @@
 /**
- * One node as a Spring Boot application: its beans, its start and its end. {@link
- * StoreConfiguration} lists the parts of the store.
+ * One node as a Spring Boot application ({@link NodeApplication}): its beans, its start and its
+ * end. {@link StoreConfiguration} lists the parts of the store.
  */
 @NullMarked
 package dev.minidynamo.server;

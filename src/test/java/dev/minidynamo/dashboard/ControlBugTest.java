@@ -3,9 +3,9 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.minidynamo.cli.servers.CommandErrorPrinter;
+import dev.minidynamo.cli.servers.NodeTestSetup;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -22,25 +22,19 @@ class StartWarningTest {
 
     @Test
     void theStartWarnsOfATokenWithoutASecret(CapturedOutput log) {
-        SpringApplication.run(NodeTestApplication.class, "--dynamo.api-token=t0ken").close();
+        NodeTestSetup.run("--dynamo.api-token=t0ken").close();
 
         assertThat(log).contains("The API token is set, but no secret", "DYNAMO_SECRET");
     }
 
     @Test
-    void theStartNamesTheManagementPropertiesThatANodeDoesNotSupport(CapturedOutput log) {
-        SpringApplication.run(
-                        NodeTestApplication.class,
-                        "--management.server.port=1",
-                        "--management.endpoints.web.exposure.include=health,heapdump",
+    void theStartWarnsIfARouteOfTheNodeHidesTheHealthOfActuator(CapturedOutput log) {
+        NodeTestSetup.run(
                         "--management.endpoints.web.base-path=/",
                         "--management.prometheus.metrics.export.enabled=false")
                 .close();
 
-        assertThat(log)
-                .contains(
-                        "A node does not support management.server.port, the endpoint heapdump.",
-                        "/health is a route of the node itself.");
+        assertThat(log).contains("/health is a route of the node itself.");
     }
 
     @ParameterizedTest
@@ -51,19 +45,14 @@ class StartWarningTest {
         "management.endpoints.web.base-path=/swagger-ui, a path that a node does not use itself"
     })
     void aWrongManagementPropertyEndsTheStart(String property, String sentence) {
-        Throwable failure =
-                catchThrowable(() ->
-                        SpringApplication.run(NodeTestApplication.class, "--" + property).close());
+        Throwable failure = catchThrowable(() -> NodeTestSetup.run("--" + property).close());
 
         assertThat(CommandErrorPrinter.expected(failure)).hasMessageContaining(sentence);
     }
 
     @Test
     void theHistogramOfLatenciesCanBeSwitchedOff() {
-        try (var node =
-                SpringApplication.run(
-                        NodeTestApplication.class,
-                        "--management.metrics.enable.dynamo.operation=false")) {
+        try (var node = NodeTestSetup.run("--management.metrics.enable.dynamo.operation=false")) {
             assertThat(node.getBean(PrometheusMeterRegistry.class).scrape())
                     .contains("dynamo_keys")
                     .doesNotContain("dynamo_operation_latency");

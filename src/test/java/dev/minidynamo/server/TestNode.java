@@ -4,6 +4,7 @@ import dev.minidynamo.server.admin.HealthController;
 import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
+import dev.minidynamo.server.config.ApiProperties;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;
@@ -38,9 +39,16 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
 
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
+import org.springframework.boot.servlet.autoconfigure.MultipartAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextClosedEvent;
@@ -100,6 +108,14 @@ public final class TestNode implements AutoCloseable {
         LinkFaultController.class,
         OpenApiController.class,
         LegacyReplicaController.class
+    })
+    @ImportAutoConfiguration({
+        ApplicationAvailabilityAutoConfiguration.class,
+        DispatcherServletAutoConfiguration.class,
+        JettyServletWebServerAutoConfiguration.class,
+        LifecycleAutoConfiguration.class,
+        MultipartAutoConfiguration.class,
+        WebMvcAutoConfiguration.class
     })
     static class Application {}
 
@@ -182,6 +198,7 @@ public final class TestNode implements AutoCloseable {
                                 "server.address=127.0.0.1",
                                 "spring.main.register-shutdown-hook=false")
                         .initializers((GenericApplicationContext c) -> {
+                            ApiProperties.applyTo(c.getEnvironment());
                             c.registerBean("loop", EventLoop.class, () -> loop);
                             c.registerBean(Clock.class, () -> clock);
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);

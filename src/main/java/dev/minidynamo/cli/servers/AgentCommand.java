@@ -3,6 +3,7 @@ package dev.minidynamo.cli.servers;
 import dev.minidynamo.cli.setup.ListenAddressResolver;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandException;
@@ -10,7 +11,6 @@ import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
-import dev.minidynamo.server.gate.DashboardServerConfiguration;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -1,10 +1,10 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.gate.DashboardServerConfiguration;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;

@@ -17,6 +17,7 @@ import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
+import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -49,7 +50,7 @@ final class LocalCluster implements NewNodePlanner {
     static void run(Class<?> dashboard, CommandLineFlags flags) {
         ApplicationContext context =
                 SpringApplicationSetup.run(
-                        dashboard,
+                        new SpringApplication(dashboard),
                         flags,
                         /* wholeCluster= */ true,
                         (settings, application) -> prepare(flags, settings, application));

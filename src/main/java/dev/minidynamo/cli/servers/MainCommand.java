@@ -141,7 +141,7 @@ public final class MainCommand extends AbstractServerCommand {
     @Override
     void start(CommandLineFlags flags) {
         if (flags.has("id")) {
-            NodeApplication.run(flags);
+            NodeProcessConfiguration.run(flags);
         } else {
             LocalCluster.run(dashboard, flags);
         }

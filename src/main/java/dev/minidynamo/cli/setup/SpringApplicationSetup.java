@@ -1,7 +1,6 @@
 package dev.minidynamo.cli.setup;
 
 import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.config.UnknownSettingsCheck;
@@ -35,16 +34,19 @@ public interface SpringApplicationSetup {
     /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
     static ApplicationContext run(
             Class<?> application, CommandLineFlags flags, SpringApplicationSetup setup) {
-        return run(application, flags, /* wholeCluster= */ false, setup);
+        return run(new SpringApplication(application), flags, /* wholeCluster= */ false, setup);
     }
 
-    /** Does the same for a process that may run a whole cluster, which has other defaults. */
+    /**
+     * Does the same for an application with any sources.
+     *
+     * @param wholeCluster whether the process may run a whole cluster, which has other defaults
+     */
     static ApplicationContext run(
-            Class<?> application,
+            SpringApplication spring,
             CommandLineFlags flags,
             boolean wholeCluster,
             SpringApplicationSetup setup) {
-        SpringApplication spring = new SpringApplication(application);
         spring.addInitializers(context -> {
             ImageDefaults.addTo(context.getEnvironment(), flags, wholeCluster);
             setup.initialize(context);
@@ -59,7 +61,7 @@ public interface SpringApplicationSetup {
                 new ArrayList<>(UnknownSettingsCheck.check(context.getEnvironment()));
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         SecretLogFilter.install(settings);
-        ManagementSettings.allowComponentsOfOtherProcesses(context.getEnvironment());
+        HealthGroups.allowComponentsOfOtherProcesses(context.getEnvironment());
         context.getBeanFactory().registerSingleton("settings", settings);
         if (!context.containsBean("serverProcess")) {
             context.getBeanFactory().registerSingleton("serverProcess", ServerProcess.JVM);
@@ -68,13 +70,13 @@ public interface SpringApplicationSetup {
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         warnings.addAll(SettingWarnings.ofUnused(settings, context.getEnvironment()));
-        warnings.addAll(ManagementSettings.unknownComponents(context.getEnvironment()));
+        warnings.addAll(HealthGroups.unknownComponents(context.getEnvironment()));
         if (!settings.supervised()) { // otherwise the parent process has shown them
             warnings.forEach(LOG::warn);
         }
         Record startup = prepare(settings, context);
         // Only now, so that the nodes which this process starts get the groups as they were given.
-        ManagementSettings.keepProbes(context.getEnvironment(), settings.id().isEmpty());
+        HealthGroups.keepProbes(context.getEnvironment(), settings.id().isEmpty());
         if (startup != null) {
             context.getBeanFactory().registerSingleton("startup", startup);
         }

@@ -8,4 +8,4 @@ import dev.minidynamo.server.http.HttpBodyMemoryBudget;
  * @param timeoutMillis the time in which the whole body must arrive
  * @param budget the memory that the body shares with those of other requests
  */
-record BodyLimits(int maxBytes, int timeoutMillis, HttpBodyMemoryBudget budget) {}
+public record BodyLimits(int maxBytes, int timeoutMillis, HttpBodyMemoryBudget budget) {}

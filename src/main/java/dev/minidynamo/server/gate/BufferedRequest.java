@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** A request whose whole body is in memory, so that reading it never waits. */
-final class BufferedRequest extends Request.Wrapper {
+public final class BufferedRequest extends Request.Wrapper {
 
     private static final Pattern OTHER_CHARSET =
             Pattern.compile("(?i); *charset=(?!\"?utf-8)[^;,]*");
@@ -117,14 +117,14 @@ final class BufferedRequest extends Request.Wrapper {
     }
 
     /** Removes a prefix from the path of the {@link RawRequest}. */
-    void removeContextPath(String prefix) {
+    public void removeContextPath(String prefix) {
         RawRequest raw = (RawRequest) getAttribute(RawRequest.ATTRIBUTE);
         String path = raw.path().substring(prefix.length());
         setRaw(new RawRequest(raw.method(), path, raw.query(), raw.headers(), raw.body()));
     }
 
     /** Frees the body, which a client that reads its response slowly would keep in memory. */
-    void release() {
+    public void release() {
         unread = Content.Chunk.EOF;
         removeAttribute(RawRequest.ATTRIBUTE);
         reservation.release();

@@ -47,7 +47,7 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
     }
 
     /** Puts a handler before all others of a server, unless there are no origins. */
-    static void install(Server server, List<String> origins, Predicate<String> isKeyPath) {
+    public static void install(Server server, List<String> origins, Predicate<String> isKeyPath) {
         if (!origins.isEmpty()) {
             server.insertHandler(new HeaderKeeper());
             server.insertHandler(new KeyOriginsHandler(origins, isKeyPath));

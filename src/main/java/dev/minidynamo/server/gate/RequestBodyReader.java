@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Reads the body of a request as it arrives, without blocking a thread. */
-final class RequestBodyReader implements Invocable.Task {
+public final class RequestBodyReader implements Invocable.Task {
 
     private static final byte[] EMPTY = {};
 
@@ -36,7 +36,7 @@ final class RequestBodyReader implements Invocable.Task {
      * @param onRefused receives 413 if the body is too large, 503 if other bodies use the memory,
      *     400 if it is incomplete, and 408 if it does not arrive in time
      */
-    RequestBodyReader(
+    public RequestBodyReader(
             Request request,
             BodyLimits limits,
             Consumer<BufferedRequest> onComplete,

@@ -25,8 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The handler before the servlets of a server. It refuses a request or passes it on. */
-public abstract sealed class RequestGate extends Handler.Wrapper
-        permits NodeRequestGate, DashboardRequestGate {
+public abstract class RequestGate extends Handler.Wrapper {
 
     /** The rules for URIs. They allow any bytes in the path of a key; a gate checks other paths. */
     private static final UriCompliance ANY_KEY =
@@ -55,7 +54,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
      * Throws a {@link ProblemException} for a forwarded prefix that Spring could not decode as a
      * path, and for a transfer coding that Jetty does not decode (RFC 9112, §6.1).
      */
-    static void checkHeaders(Request request) {
+    protected static void checkHeaders(Request request) {
         HttpFields headers = request.getHeaders();
         headers.getValuesList("X-Forwarded-Prefix").forEach(UriKeyParser::checkEncoding);
         for (String coding : headers.getCSV(HttpHeader.TRANSFER_ENCODING, false)) {
@@ -69,7 +68,8 @@ public abstract sealed class RequestGate extends Handler.Wrapper
     }
 
     /** Passes a request on, on this thread. */
-    static void serve(Handler handler, Request request, Response response, Callback callback) {
+    protected static void serve(
+            Handler handler, Request request, Response response, Callback callback) {
         try {
             if (!handler.handle(request, response, callback)) {
                 Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
@@ -83,7 +83,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
      * Sends a refusal without waiting, and then discards the rest of the body. Many clients read no
      * response before they have sent the whole request; they would find the connection closed.
      */
-    static void refuse(
+    protected static void refuse(
             ProblemException problem, Request request, Response response, Callback callback) {
         Callback sent =
                 Callback.from(

@@ -6,10 +6,13 @@ import dev.minidynamo.api.RequestOutcome;
 
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.eclipse.jetty.http.HttpException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 import java.io.IOException;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,16 @@ public final class ProblemException extends RuntimeException {
 
     public static ProblemException badForm() {
         return badRequest("the query or the form cannot be parsed");
+    }
+
+    /** Whether Jetty has thrown an exception because it cannot parse a query or form. */
+    public static boolean isBadForm(@Nullable Throwable failure) {
+        return switch (failure) {
+            case null -> false;
+            case UnsupportedCharsetException _, IllegalCharsetNameException _ -> true;
+            case HttpException jetty -> jetty.getCode() / 100 == 4;
+            default -> isBadForm(failure.getCause());
+        };
     }
 
     public static ProblemException bug() {

@@ -15,6 +15,14 @@ import java.util.Set;
  */
 public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
 
+    /**
+     * Comes before the mappings of Actuator, which would compare each key with all their routes.
+     */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
     @Override
     protected Set<String> getDirectPaths(RequestMappingInfo route) {
         for (String pattern : route.getPatternValues()) {

@@ -1,11 +1,21 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
+import dev.minidynamo.server.NodeApplication;
+import dev.minidynamo.server.TestNode;
 
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.StandardEnvironment;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** Prepares a {@link NodeApplication} that a Spring Boot test starts instead of the command. */
@@ -20,14 +30,50 @@ public final class NodeTestSetup {
      * any free port. The command refuses this value, because no other node would know the port.
      */
     public static void initialize(ConfigurableApplicationContext context) {
-        SpringApplicationSetup setup = NodeApplication::prepare;
+        MutablePropertySources sources = context.getEnvironment().getPropertySources();
+        // A node refuses the system properties of other tests, such as dynamo.seed.
+        sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+        sources.addLast(new MapPropertySource("singleNode", singleNode()));
+        new AnnotatedBeanDefinitionReader((GenericApplicationContext) context)
+                .register(NodeProcessConfiguration.class);
+        SpringApplicationSetup setup = NodeProcessConfiguration::prepare;
         if (!"0".equals(context.getEnvironment().getProperty(PORT))) {
             setup.initialize(context);
             return;
         }
-        MutablePropertySources sources = context.getEnvironment().getPropertySources();
         sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, "")));
         setup.initialize(context);
         sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, 0)));
+    }
+
+    /** Starts a node with these arguments. */
+    public static ConfigurableApplicationContext run(String... arguments) {
+        return new SpringApplicationBuilder(NodeApplication.class)
+                .initializers(NodeTestSetup::initialize)
+                .run(arguments);
+    }
+
+    /** Returns the settings of a cluster of one node. The properties of a test override them. */
+    private static Map<String, Object> singleNode() {
+        String json =
+                """
+                {"nodes": [{"id": "n1", "addr": "%s"}], "vnodes": 8, "n": 1, "r": 1, "w": 1}
+                """;
+        String address = TestNode.cluster(1).nodes().getFirst().address();
+        try {
+            Path folder =
+                    Files.createTempDirectory(
+                            Files.createDirectories(Path.of("target", "test-nodes")), "node");
+            Path config = Files.writeString(folder.resolve("nodes.json"), json.formatted(address));
+            return Map.of(
+                    "dynamo.id",
+                    "n1",
+                    "dynamo.config",
+                    config.toString(),
+                    "dynamo.data-dir",
+                    folder.resolve("data").toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletContextInitializerBeans;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -31,11 +33,16 @@ class MockMvcTest {
         assertThat(mvc.get().uri("/kv/hello?r=9")).hasStatus(400);
     }
 
+    /** Each filter costs time for every key. */
     @Test
-    void endpointsThatAreNotExposedCostTheStartNothing(@Autowired ApplicationContext context) {
-        assertThat(context.getBeanDefinitionNames())
-                .anyMatch(name -> name.contains("HealthEndpoint"))
-                .noneMatch(name -> name.matches(".*(OptionalEndpoints|LoggersEndpoint).*"));
+    void springBootAddsNoFilter(@Autowired ConfigurableApplicationContext context) {
+        assertThat(new ServletContextInitializerBeans(context.getBeanFactory()))
+                .filteredOn(bean ->
+                        bean instanceof FilterRegistrationBean<?> filter && filter.isEnabled())
+                .map(bean -> ((FilterRegistrationBean<?>) bean).getFilter().getClass().getName())
+                .singleElement()
+                .asString()
+                .contains("AddedBeans");
     }
 
     @Test

@@ -26,6 +26,9 @@ import java.io.IOException;
             "management.endpoint.health.probes.add-additional-paths=true",
             "management.endpoint.health.group.disk.include=storage",
             "management.endpoint.health.group.disk.additional-path=server:/disk",
+            "management.health.diskspace.enabled=true",
+            "management.metrics.enable.http.server.requests=true",
+            "management.metrics.distribution.slo.http.server.requests=123ms",
             "management.metrics.tags.data.centre=west",
             "management.metrics.enable.jvm=false"
         })
@@ -58,7 +61,7 @@ class ManagementPropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/actuator/health", "/manage/health", "/manage"})
+    @ValueSource(strings = {"/actuator/health", "/manage/health", "/manage", "/manage/"})
     void nothingIsLeftAtOtherPaths(String path) throws IOException {
         assertThat(get(path, SECRET).status()).isEqualTo(404);
     }
@@ -73,6 +76,21 @@ class ManagementPropertiesTest {
                 .anyMatch(line -> line.startsWith("dynamo_operation_latency_seconds_bucket"))
                 .noneMatch(line -> line.startsWith("jvm_"))
                 .allMatch(line -> line.contains("data_centre=\"west\""));
+    }
+
+    @Test
+    void anIndicatorOfSpringBootCanBeSwitchedOn() throws IOException {
+        assertThat(get("/manage/state", "").text()).contains("\"diskSpace\"");
+    }
+
+    @Test
+    void requestsForKeysCanBeTimed() throws IOException {
+        assertThat(get("/kv/missing", "").status()).isEqualTo(404);
+
+        await().untilAsserted(() ->
+                assertThat(get("/manage/prometheus", SECRET).text())
+                        .containsPattern(
+                                "http_server_requests_seconds_bucket.*status=\"404\",uri=\"/kv/.*le=\"0.123\""));
     }
 
     private RawHttp.Answer get(String path, String headers) throws IOException {

@@ -9,7 +9,7 @@ import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
-import dev.minidynamo.server.gate.BadFormFilter;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
@@ -206,7 +206,7 @@ class ControlController {
         if (failure instanceof ControlException refusal) {
             return refusal;
         }
-        if (failure instanceof TypeMismatchException || BadFormFilter.isBadForm(failure)) {
+        if (failure instanceof TypeMismatchException || ProblemException.isBadForm(failure)) {
             return new ControlException(String.valueOf(failure.getMessage()), failure);
         }
         throw failure;

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.config;
+package dev.minidynamo.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,30 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
 
-import java.util.List;
-
-class ManagementSettingsTest {
-
-    @ParameterizedTest
-    @CsvSource({
-        "management.endpoints.web.base-path, true",
-        "MANAGEMENT_ENDPOINTS_WEB_BASEPATH, true",
-        "management.metrics.useGlobalRegistry, true",
-        "management.endpoint.loggers.access, true",
-        "MANAGEMENT_SERVER_PORT, false",
-        "management.endpoint.shutdown.access, false",
-        "management.endpoints.web.cors.allowed-origins[0], false",
-        "management.health.diskspace.enabled, false",
-        "management.metrics.enable[http.server.requests], false",
-        "management.metrics.distribution.slo.dynamo, false"
-    })
-    void aPropertyIsEitherObeyedOrNamed(String name, boolean obeyed) {
-        MockEnvironment environment = new MockEnvironment().withProperty(name, "true");
-
-        assertThat(ManagementSettings.areCustomised(environment)).isEqualTo(obeyed);
-        assertThat(ManagementSettings.unsupported(environment))
-                .isEqualTo(obeyed ? List.of() : List.of(name));
-    }
+class HealthGroupsTest {
 
     @ParameterizedTest
     @CsvSource(
@@ -46,7 +23,7 @@ class ManagementSettingsTest {
     void groupsAreCheckedUnlessTheyNameAComponentOfOneKindOfProcess(
             String name, String value, boolean checked) {
         MockEnvironment environment = new MockEnvironment().withProperty(name, value);
-        ManagementSettings.allowComponentsOfOtherProcesses(environment);
+        HealthGroups.allowComponentsOfOtherProcesses(environment);
         assertThat(
                         environment.getProperty(
                                 "management.endpoint.health.validate-group-membership",
@@ -64,7 +41,7 @@ class ManagementSettingsTest {
     void aProbeKeepsAComponentInEachProcess(String given, boolean dashboard, String used) {
         String name = "management.endpoint.health.group.readiness.include";
         MockEnvironment environment = new MockEnvironment().withProperty(name, given);
-        ManagementSettings.keepProbes(environment, dashboard);
+        HealthGroups.keepProbes(environment, dashboard);
         assertThat(environment.getProperty(name)).isEqualTo(used);
     }
 
@@ -75,7 +52,7 @@ class ManagementSettingsTest {
                         .withProperty(
                                 "management.endpoint.health.group.own.include",
                                 "quorum, storag,ping");
-        assertThat(ManagementSettings.unknownComponents(environment))
+        assertThat(HealthGroups.unknownComponents(environment))
                 .singleElement()
                 .asString()
                 .contains("component storag,");

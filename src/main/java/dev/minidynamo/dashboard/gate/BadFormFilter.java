@@ -1,4 +1,4 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.UriKeyParser;
@@ -11,16 +11,11 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.eclipse.jetty.http.HttpException;
-import org.eclipse.jetty.http.HttpStatus;
-import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.StringUtils;
 
 import java.io.IOException;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.UnsupportedCharsetException;
 
 /**
  * Answers 400 if the query or form of a request cannot be parsed. This is noticed only when a
@@ -40,7 +35,7 @@ public final class BadFormFilter implements Filter {
         try {
             chain.doFilter(request, response);
         } catch (ServletException | RuntimeException failure) {
-            if (!isBadForm(failure)) {
+            if (!ProblemException.isBadForm(failure)) {
                 throw failure;
             }
             ProblemException.badForm().send(httpResponse);
@@ -61,15 +56,5 @@ public final class BadFormFilter implements Filter {
         } catch (IOException | ServletException | IllegalStateException broken) {
             return true;
         }
-    }
-
-    /** Whether Jetty has thrown an exception because it cannot parse a query or form. */
-    public static boolean isBadForm(@Nullable Throwable failure) {
-        return switch (failure) {
-            case null -> false;
-            case UnsupportedCharsetException _, IllegalCharsetNameException _ -> true;
-            case HttpException jetty -> HttpStatus.isClientError(jetty.getCode());
-            default -> isBadForm(failure.getCause());
-        };
     }
 }

@@ -1,7 +1,8 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.http.ConnectionLimiter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;

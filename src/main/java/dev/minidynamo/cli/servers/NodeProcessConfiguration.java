@@ -3,13 +3,13 @@ package dev.minidynamo.cli.servers;
 import dev.minidynamo.cli.setup.ListenAddressResolver;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.server.JoinTask;
+import dev.minidynamo.server.NodeApplication;
 import dev.minidynamo.server.NodeAssemblyCustomizer;
-import dev.minidynamo.server.NodeConfiguration;
+import dev.minidynamo.server.config.ApiProperties;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.ManagementSettings;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
 import dev.minidynamo.server.gate.ActuatorPaths;
@@ -26,48 +26,31 @@ import dev.minidynamo.teaching.node.ReplayNotesController;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.context.TypeExcludeFilter;
+import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.ComponentScan;
-import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.FilterType;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.scheduling.annotation.EnableScheduling;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Runs one node in this process.
- *
- * <p>This Spring application finds its beans in the package {@code server}. These import only the
- * autoconfigurations that a node needs, which makes it start faster.
- */
+/** Starts the {@link NodeApplication} in this process, and declares what it needs as beans. */
 @Configuration(proxyBeanMethods = false)
-@ComponentScan(
-        basePackageClasses = NodeConfiguration.class,
-        excludeFilters = {
-            @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class),
-            @Filter(SpringBootConfiguration.class)
-        })
-@EnableScheduling
 @Import({CommonConfiguration.class, EagerBeans.class, NodeNotes.class, ReplayNotesController.class})
-public final class NodeApplication {
+final class NodeProcessConfiguration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeProcessConfiguration.class);
     private static final String PORT_RESERVATION = "heldPort";
 
     /** What {@link #prepare} has read and opened before the beans are created. */
     record Startup(StartupMembership membership, TlsSettings tls, FileDisk disk) {}
 
-    private NodeApplication() {}
+    private NodeProcessConfiguration() {}
 
     @Bean
     static ClusterConfig clusterConfig(Startup startup) {
@@ -96,7 +79,12 @@ public final class NodeApplication {
 
     static void run(CommandLineFlags flags) {
         ApplicationContext context =
-                SpringApplicationSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
+                SpringApplicationSetup.run(
+                        new SpringApplication(
+                                NodeApplication.class, NodeProcessConfiguration.class),
+                        flags,
+                        /* wholeCluster= */ false,
+                        NodeProcessConfiguration::prepare);
         Settings settings = context.getBean(Settings.class);
         StartupMembership membership = context.getBean(Startup.class).membership();
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
@@ -139,6 +127,7 @@ public final class NodeApplication {
         warnOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
         checkActuator(context.getEnvironment());
+        ApiProperties.applyTo(context.getEnvironment());
         ListenAddressResolver.set(context, listen, tls);
         return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
     }
@@ -153,10 +142,6 @@ public final class NodeApplication {
     }
 
     private static void checkActuator(ConfigurableEnvironment environment) {
-        List<String> unsupported = ManagementSettings.unsupported(environment);
-        if (!unsupported.isEmpty()) {
-            LOG.warn("A node does not support {}.", String.join(", ", unsupported));
-        }
         ActuatorPaths paths = ActuatorPaths.of(environment);
         paths.requireGuardedOnNode();
         if (paths.health().equals("/health")) {

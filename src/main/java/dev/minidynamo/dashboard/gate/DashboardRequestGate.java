@@ -1,6 +1,11 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.gate.BodyLimits;
+import dev.minidynamo.server.gate.BufferedRequest;
+import dev.minidynamo.server.gate.KeyOriginsHandler;
+import dev.minidynamo.server.gate.RequestBodyReader;
+import dev.minidynamo.server.gate.RequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;

@@ -1,0 +1,27 @@
+package dev.minidynamo.server;
+
+import org.springframework.boot.actuate.autoconfigure.context.ShutdownEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.management.HeapDumpWebEndpointAutoConfiguration;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.thymeleaf.autoconfigure.ThymeleafAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+/**
+ * The Spring Boot application of one node. The program starts it for the flag {@code --id}, after
+ * {@code NodeProcessConfiguration} has found the node's cluster and opened its data folder.
+ */
+@SpringBootApplication(
+        proxyBeanMethods = false,
+        exclude = {
+            // Errors are problem documents; see ProblemHandler.
+            ErrorMvcAutoConfiguration.class,
+            // The templates in the jar are those of the dashboard.
+            ThymeleafAutoConfiguration.class,
+            // Nodes get the dashboard's settings, which must not let a request read the secrets
+            // in a node's memory, or stop it.
+            HeapDumpWebEndpointAutoConfiguration.class,
+            ShutdownEndpointAutoConfiguration.class
+        })
+@EnableScheduling
+public class NodeApplication {}
