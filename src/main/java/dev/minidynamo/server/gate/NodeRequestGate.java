@@ -99,6 +99,9 @@ public final class NodeRequestGate extends RequestGate {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
+        if (request.getHeaders().contains(HttpHeader.EXPECT)) {
+            ConnectionLimiter.expectInterimResponse(request);
+        }
         new Exchange(request, response, callback).admit();
         return true;
     }

@@ -39,6 +39,9 @@ public final class ConnectionLimiter implements Connection.Listener {
      */
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
+    /** The attribute of a connection with the number of its responses "100 Continue". */
+    private static final String INTERIM_RESPONSES = "interimResponses";
+
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
 
     private final Clock clock;
@@ -82,9 +85,34 @@ public final class ConnectionLimiter implements Connection.Listener {
         long silentMillis =
                 socketOf(connection) instanceof IdleTimeout socket ? socket.getIdleFor() : 0;
         boolean inRequest =
-                connection.getMessagesIn() > connection.getMessagesOut()
+                connection.getMessagesIn()
+                                > connection.getMessagesOut() - interimResponses(connection)
                         || hasUnreadAnswer(connection);
         return inRequest ? silentMillis - MAX_PAUSE_MILLIS : silentMillis;
+    }
+
+    /**
+     * Must be called for a request with the header {@code Expect}. Jetty counts its "100 Continue"
+     * as a response, so that this request and all later ones would seem to be answered.
+     */
+    public static void expectInterimResponse(Request request) {
+        ConnectionMetaData attributes = request.getConnectionMetaData();
+        Connection connection = attributes.getConnection();
+        attributes.setAttribute(INTERIM_RESPONSES, interimResponses(connection) + 1);
+        // None is sent if the body has already arrived, so the number is corrected at the end.
+        Request.addCompletionListener(
+                request,
+                _ ->
+                        attributes.setAttribute(
+                                INTERIM_RESPONSES,
+                                connection.getMessagesOut() - connection.getMessagesIn()));
+    }
+
+    private static long interimResponses(Connection connection) {
+        return connection instanceof ConnectionMetaData attributes
+                        && attributes.getAttribute(INTERIM_RESPONSES) instanceof Long count
+                ? count
+                : 0;
     }
 
     /**
