@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
@@ -121,6 +123,12 @@ public class NodeConfiguration {
     @Bean
     DiskWorkerThread readWorker(EventLoop loop) {
         return new DiskWorkerThread("reads-" + self, loop, this::halt);
+    }
+
+    @Bean
+    ApplicationListener<WebServerInitializedEvent> noWaitsWhileServing(
+            FileDisk disk, EventLoop loop) {
+        return _ -> disk.neverWaitOn(loop);
     }
 
     @Bean

@@ -13,7 +13,11 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -24,6 +28,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,12 +51,20 @@ public final class FileDisk implements Disk, AutoCloseable {
     /** The error number EINVAL, which some file systems return if a directory is synced. */
     private static final int INVALID_ARGUMENT = 22;
 
+    /** The pauses after refusals double from the first to the longest; together they take 1.3 s. */
+    private static final long FIRST_PAUSE_MILLIS = 10;
+
+    private static final long MAX_PAUSE_MILLIS = 640;
+
     private final Path root;
     private final FileChannel lockChannel;
     private final DataDirectoryGuard guard;
 
     /** The identity of the locked file; null if the file system gives its files none. */
     private final @Nullable Object lockKey;
+
+    /** Whether the current thread may wait. Before the node serves requests, each one may. */
+    private volatile BooleanSupplier mayWait = () -> true;
 
     private FileDisk(Path root, FileChannel lockChannel, DataDirectoryGuard guard)
             throws IOException {
@@ -212,17 +227,55 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        translating(() ->
-                Files.move(
-                        resolve(from),
-                        resolve(to),
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING));
+        repeatedIfRefused(() ->
+                translating(() ->
+                        Files.move(
+                                resolve(from),
+                                resolve(to),
+                                StandardCopyOption.ATOMIC_MOVE,
+                                StandardCopyOption.REPLACE_EXISTING)));
     }
 
     @Override
     public void delete(String path) throws IOException {
-        Files.deleteIfExists(resolve(path));
+        repeatedIfRefused(() -> Files.deleteIfExists(resolve(path)));
+    }
+
+    /** From now on, a refusal on the thread of the event loop is not repeated. */
+    public void neverWaitOn(EventLoop loop) {
+        mayWait = () -> !loop.onLoop();
+    }
+
+    /**
+     * Repeats a rename or deletion for a short time. Windows refuses both while another program,
+     * such as a virus scanner, has the file open. A refusal has changed nothing. A sync must never
+     * be repeated, because it may then succeed although the data is lost.
+     */
+    private void repeatedIfRefused(Action<?> action) throws IOException {
+        for (long pauseMillis = FIRST_PAUSE_MILLIS; ; pauseMillis *= 2) {
+            try {
+                action.run();
+                return;
+            } catch (NoSuchFileException | DirectoryNotEmptyException lasting) {
+                throw lasting;
+            } catch (FileSystemException refusal) {
+                if (pauseMillis > MAX_PAUSE_MILLIS || !mayWait.getAsBoolean()) {
+                    throw withReason(refusal);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+            }
+        }
+    }
+
+    /** Java's message for a denied access has only the paths. */
+    static FileSystemException withReason(FileSystemException refusal) {
+        return refusal instanceof AccessDeniedException && refusal.getReason() == null
+                ? new AccessDeniedException(
+                        refusal.getFile(),
+                        refusal.getOtherFile(),
+                        "access is denied; check the permissions, and that no other program, such"
+                                + " as a virus scanner, keeps the file open")
+                : refusal;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.minidynamo.store.ports.DiskFullException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,13 +19,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +36,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 class FileDiskTest {
@@ -236,6 +241,66 @@ class FileDiskTest {
         disk.close();
         disk = FileDisk.open(directory.resolve("n1"));
         assertThat(disk.exists("lock")).isTrue();
+    }
+
+    /** Makes the system refuse to rename manifest.tmp, until the returned folder is deleted. */
+    private Path obstacle() throws IOException {
+        disk.open("manifest.tmp").close();
+        return Files.createDirectory(Path.of(disk.locate("manifest")));
+    }
+
+    @Test
+    void aRefusedRenameIsRepeated() throws Exception {
+        Path obstacle = obstacle();
+        FutureTask<Void> rename =
+                new FutureTask<>(() -> {
+                    disk.rename("manifest.tmp", "manifest");
+                    return null;
+                });
+        Thread worker = Thread.ofPlatform().start(rename);
+        while (worker.isAlive() && worker.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+
+        Files.delete(obstacle);
+
+        rename.get();
+        assertThat(obstacle).isRegularFile();
+    }
+
+    @Test
+    @Tag("slow")
+    void aLastingRefusalEndsAndIsNotAwaitedOnTheEventLoop() throws Exception {
+        obstacle();
+        try (EventLoop loop = new EventLoop("loop", Throwable::printStackTrace).start()) {
+            disk.neverWaitOn(loop);
+            FutureTask<Long> waits =
+                    new FutureTask<>(() -> {
+                        long before = waitsOfThisThread();
+                        assertThatThrownBy(() -> disk.rename("manifest.tmp", "manifest"))
+                                .isInstanceOf(FileSystemException.class);
+                        return waitsOfThisThread() - before;
+                    });
+            loop.execute(waits);
+
+            assertThat(waits.get()).isZero();
+            long before = waitsOfThisThread();
+            assertThatThrownBy(() -> disk.rename("manifest.tmp", "manifest"))
+                    .isInstanceOf(FileSystemException.class);
+            assertThat(waitsOfThisThread()).isGreaterThan(before);
+        }
+    }
+
+    private static long waitsOfThisThread() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().threadId())
+                .getWaitedCount();
+    }
+
+    @Test
+    void aDeniedAccessHasItsReason() {
+        assertThat(FileDisk.withReason(new AccessDeniedException("a.tmp", "a", null)))
+                .hasMessageContainingAll("a.tmp -> a: access is denied", "virus scanner");
     }
 
     /** As on Windows. A file system in a zip file is like it. */
