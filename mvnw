@@ -119,6 +119,17 @@ if [ -z "${JAVA_HOME-}" ] && [ -n "${JAVA25_HOME-}" ] && ! command -v java >/dev
   export JAVA_HOME="$JAVA25_HOME"
 fi
 
+# Added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one.
+# Maven's own search decides if it has been given other toolchains or another Java, or if this Java cannot run the file.
+finder="$(dirname "$script")/src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java"
+if [ -f "$finder" ]; then
+  if jdk="$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 "$(native_path "$finder")" 2>/dev/null)"; then
+    [ ! -d "$jdk" ] || export JAVA25_HOME="$jdk"
+  elif [ $? = 2 ] && [ ! -f "${HOME-}/.mavenrc" ]; then
+    case " $* " in *" -t"* | *toolchains* | *" -v "* | *" --version "*) ;; *) die "$jdk" ;; esac
+  fi
+fi
+
 # parse distributionUrl and optional distributionSha256Sum, requires .mvn/wrapper/maven-wrapper.properties
 while IFS="=" read -r key value || [ -n "$key" ]; do
   case "${key-}" in

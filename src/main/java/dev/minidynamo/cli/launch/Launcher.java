@@ -4,16 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The main class of the jar. If the current Java is too old, it looks for a newer installation and
@@ -24,12 +19,9 @@ import java.util.stream.Stream;
  */
 public final class Launcher {
 
-    static final int NEEDED_JAVA = 25;
-
     private static final String PROGRAM = "dev.minidynamo.cli.launch.UnpackedProgramLoader";
     private static final String LAUNCHER_PID = "launcher.pid";
-    private static final int NO_SUITABLE_JAVA = 2;
-    private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+    private static final int USAGE = 2;
 
     /** The options of a debugger and of JMX, whose ports this process has already taken. */
     private static final Pattern OPTIONS_WITH_PORTS =
@@ -39,20 +31,12 @@ public final class Launcher {
     private static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    private static final String HOME_VARIABLES = "JAVA_HOME, JDK_HOME, JAVA25_HOME";
-    private static final String FOLDERS =
-            "/usr/lib/jvm, /usr/java, /opt, /Library/Java/JavaVirtualMachines,"
-                    + " ~/Library/Java/JavaVirtualMachines, ~/.sdkman/candidates/java, ~/.jdks,"
-                    + " C:/Program Files/Java, C:/Program Files/Eclipse Adoptium,"
-                    + " C:/Program Files/Amazon Corretto, C:/Program Files/Microsoft,"
-                    + " C:/Program Files/Zulu";
-
     private static @Nullable Process program;
 
     private Launcher() {}
 
     public static void main(String[] args) throws Exception {
-        if (Runtime.version().feature() < NEEDED_JAVA) {
+        if (Runtime.version().feature() < JavaInstallations.NEEDED_JAVA) {
             System.exit(relaunch(args));
         }
         Long launcher = Long.getLong(LAUNCHER_PID);
@@ -63,10 +47,19 @@ public final class Launcher {
     }
 
     private static int relaunch(String[] args) throws IOException, InterruptedException {
-        Optional<Path> home = firstNewEnough(installations());
+        Optional<Path> home = JavaInstallations.firstNewEnough(JavaInstallations.all());
         if (home.isEmpty()) {
-            System.err.println(noSuitableJava());
-            return NO_SUITABLE_JAVA;
+            System.err.println(JavaInstallations.advice());
+            return JavaInstallations.NO_SUITABLE_JAVA;
+        }
+        boolean windows = System.getProperty("os.name").startsWith("Windows");
+        if (windows && hasExpandedPattern(System.getProperty("sun.java.command", ""), args)) {
+            System.err.printf(
+                    "Java has replaced an argument by the names of files, because it has ?, * or"
+                        + " characters that the code page lacks; start the jar directly with the"
+                        + " java in %s.%n",
+                    home.get());
+            return USAGE;
         }
         List<String> command = new ArrayList<>();
         command.add(home.get().resolve("bin/java").toString());
@@ -76,7 +69,36 @@ public final class Launcher {
         command.add("-D" + LAUNCHER_PID + "=" + ProcessHandle.current().pid());
         command.addAll(List.of("-jar", System.getProperty("java.class.path")));
         command.addAll(List.of(args));
+        if (windows) {
+            command.replaceAll(Launcher::quotedForWindows);
+        }
         return start(command).waitFor();
+    }
+
+    /**
+     * Whether Java for Windows has replaced a pattern among the arguments by the names of files.
+     *
+     * @param javaCommand the jar and its arguments before that replacement
+     */
+    static boolean hasExpandedPattern(String javaCommand, String... args) {
+        return wildcards(javaCommand) > wildcards(String.join("", args));
+    }
+
+    private static long wildcards(String text) {
+        return text.chars().filter(c -> c == '?' || c == '*').count();
+    }
+
+    /**
+     * Protects quotes and wildcards, which {@link ProcessBuilder} writes into a command line of
+     * Windows as they are. The new Java would drop the quotes, and expand the wildcards.
+     */
+    static String quotedForWindows(String argument) {
+        if (!argument.contains("\"") && wildcards(argument) == 0) {
+            return argument;
+        }
+        // Backslashes are doubled only before a quote, which includes the closing one.
+        String escaped = argument.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1").replace("\"", "\\\"");
+        return '"' + escaped + '"';
     }
 
     /**
@@ -122,57 +144,7 @@ public final class Launcher {
      * @throws IllegalStateException with a message for the user, if there is none
      */
     public static Path jdk() {
-        return firstNewEnough(installations().filter(Launcher::hasCompiler))
-                .orElseThrow(() -> new IllegalStateException(noSuitableJava()));
-    }
-
-    private static boolean hasCompiler(Path home) {
-        return Stream.of("bin/javac", "bin/javac.exe").map(home::resolve).anyMatch(Files::exists);
-    }
-
-    static String noSuitableJava() {
-        return "Mini Dynamo needs Java %d or newer, but this is Java %d (%s). No newer Java was found in %s, %s. Set JAVA_HOME to a newer Java."
-                .formatted(
-                        NEEDED_JAVA,
-                        Runtime.version().feature(),
-                        System.getProperty("java.home"),
-                        HOME_VARIABLES,
-                        FOLDERS);
-    }
-
-    /**
-     * Returns the folders that may contain a Java installation. The current one and those in
-     * environment variables come first.
-     */
-    static Stream<Path> installations() {
-        Stream<String> variables =
-                Stream.of(HOME_VARIABLES.split(", ")).map(System::getenv).filter(Objects::nonNull);
-        Stream<String> named = Stream.concat(Stream.of(System.getProperty("java.home")), variables);
-        String userHome = System.getProperty("user.home");
-        Stream<Path> others =
-                Stream.of(FOLDERS.split(", "))
-                        .map(folder -> Path.of(folder.replace("~", userHome)))
-                        .flatMap(Launcher::children)
-                        .flatMap(child -> Stream.of(child, child.resolve("Contents/Home")));
-        return Stream.concat(named.map(Path::of), others);
-    }
-
-    private static Stream<Path> children(Path folder) {
-        String[] names = folder.toFile().list();
-        return names == null ? Stream.of() : Arrays.stream(names).sorted().map(folder::resolve);
-    }
-
-    static Optional<Path> firstNewEnough(Stream<Path> homes) {
-        return homes.filter(home -> version(home) >= NEEDED_JAVA).findFirst();
-    }
-
-    /** Returns the version of an installation, from its {@code release} file; 0 if it has none. */
-    static int version(Path home) {
-        try {
-            Matcher version = VERSION.matcher(Files.readString(home.resolve("release")));
-            return version.find() ? Integer.parseInt(version.group(1)) : 0;
-        } catch (IOException e) {
-            return 0;
-        }
+        return JavaInstallations.jdk()
+                .orElseThrow(() -> new IllegalStateException(JavaInstallations.advice()));
     }
 }

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * Restores arguments on Windows, where Java receives them in the system's code page. In Western
- * Europe, "猫" then arrives as "?", and "ł" as "l". Windows keeps the original command line in
- * Unicode.
+ * Europe, "猫" then arrives as "?", and "ł" as "l". Java also replaces an argument with "?" or "*"
+ * by the names of the files that it matches. Windows keeps the original command line in Unicode.
  */
 final class WindowsArguments {
     /** The longest command line of Windows, in UTF-16. */
@@ -29,6 +29,9 @@ final class WindowsArguments {
 
     /** Backslashes with the quote that follows them, or any other character. */
     private static final Pattern TOKEN = Pattern.compile("(?s)\\\\*+\"|\\\\++|.");
+
+    /** A wildcard, or a character that the code page may turn into one. */
+    private static final Pattern MAY_BE_PATTERN = Pattern.compile("[?*\\P{ASCII}]");
 
     private WindowsArguments() {}
 
@@ -62,19 +65,41 @@ final class WindowsArguments {
             requireNoQuestionMark(codePage, arguments);
             return arguments;
         }
-        if (codePage.newEncoder().canEncode(commandLine)) {
+        if (codePage.newEncoder().canEncode(commandLine)
+                && commandLine.chars().noneMatch(c -> c == '?' || c == '*')) {
             return arguments;
         }
         List<String> words = split(commandLine);
-        int before = words.size() - arguments.length;
-        for (int i = 0; i < arguments.length; i++) {
-            if (before < 0 || !canArriveAs(words.get(before + i), arguments[i])) {
-                throw new CommandException(
-                        "the arguments have characters that the code page %s lacks, and cannot be restored; put keys and values into a file, and use the command import."
-                                .formatted(codePage));
+        List<String> ofProgram = afterProgram(words);
+        if (canExpandTo(ofProgram, arguments)) {
+            return ofProgram.toArray(String[]::new);
+        }
+        List<String> last =
+                words.subList(Math.max(0, words.size() - arguments.length), words.size());
+        if (canArriveAs(last, arguments)) {
+            return last.toArray(String[]::new);
+        }
+        throw new CommandException(
+                "the arguments have ?, * or characters that the code page %s lacks, and cannot be restored; put keys and values into a file, and use the command import."
+                        .formatted(codePage));
+    }
+
+    /** Returns the words after the jar or the main class; none if a file of arguments names it. */
+    private static List<String> afterProgram(List<String> words) {
+        for (int i = 1; i < words.size(); i++) {
+            if (words.get(i - 1).equals("-jar") || words.get(i).startsWith("dev.minidynamo.")) {
+                return words.subList(i + 1, words.size());
             }
         }
-        return words.subList(before, words.size()).toArray(String[]::new);
+        return List.of();
+    }
+
+    /** Whether these can be the arguments, if Java has taken some words for patterns of files. */
+    private static boolean canExpandTo(List<String> words, String... arguments) {
+        List<String> plain = words.stream().filter(MAY_BE_PATTERN.asPredicate().negate()).toList();
+        return plain.size() < words.size()
+                && words.size() <= arguments.length
+                && List.of(arguments).containsAll(plain);
     }
 
     private static void requireNoQuestionMark(Charset codePage, String... arguments) {
@@ -85,6 +110,12 @@ final class WindowsArguments {
                                 .formatted(argument, codePage, System.getProperty("java.home")));
             }
         }
+    }
+
+    private static boolean canArriveAs(List<String> words, String... arguments) {
+        return words.size() == arguments.length
+                && IntStream.range(0, arguments.length)
+                        .allMatch(i -> canArriveAs(words.get(i), arguments[i]));
     }
 
     /** A code page keeps ASCII, and may replace each other {@code char} with another one. */

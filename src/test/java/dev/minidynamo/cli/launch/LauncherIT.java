@@ -39,9 +39,10 @@ class LauncherIT {
     @BeforeEach
     void findAnOldJava() {
         Optional<Path> old =
-                Launcher.installations()
-                        .filter(home -> Launcher.version(home) >= OLDEST_THAT_CAN_TELL)
-                        .filter(home -> Launcher.version(home) < Launcher.NEEDED_JAVA)
+                JavaInstallations.all()
+                        .filter(home -> JavaInstallations.version(home) >= OLDEST_THAT_CAN_TELL)
+                        .filter(home ->
+                                JavaInstallations.version(home) < JavaInstallations.NEEDED_JAVA)
                         .findFirst();
         oldJava =
                 old.orElseGet(() -> ExternalProgram.missing("a second Java, from 17 to 24"))
@@ -60,6 +61,22 @@ class LauncherIT {
         launch(Path.of(System.getProperty("java.home")), "--help");
 
         assertThat(output()).contains("Usage");
+        assertThat(exitStatus()).isZero();
+    }
+
+    /** As mvnw calls it, before anything is compiled. */
+    @Test
+    void anOldJavaFindsTheJdkForTheBuildFromTheSourceFile() throws Exception {
+        Path jdk = stub("");
+        Files.createFile(jdk.resolve("bin/javac"));
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        oldJava.toString(),
+                        "src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java");
+        builder.environment().put("JAVA_HOME", jdk.toString());
+        launcher = builder.start();
+
+        assertThat(output()).isEqualTo(jdk.toString());
         assertThat(exitStatus()).isZero();
     }
 

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -24,16 +28,78 @@ class LauncherTest {
         Path exact = install("jdk-25", "25.0.3");
         Path none = Files.createDirectory(folder.resolve("not-java"));
 
-        assertThat(Launcher.firstNewEnough(Stream.of(none, eight, seventeen, later, exact)))
+        assertThat(
+                        JavaInstallations.firstNewEnough(
+                                Stream.of(none, eight, seventeen, later, exact)))
                 .contains(later);
-        assertThat(Launcher.firstNewEnough(Stream.of(none, eight, seventeen))).isEmpty();
+        assertThat(JavaInstallations.firstNewEnough(Stream.of(none, eight, seventeen))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ".asdf/installs/java/temurin-25",
+                ".local/share/mise/installs/java/25",
+                "scoop/apps/temurin25-jdk/current",
+                "Library/Java/JavaVirtualMachines/25.jdk/Contents/Home",
+                ".jdks/as-in-homebrew/libexec/openjdk.jdk/Contents/Home"
+            })
+    void theFoldersOfPackageManagersAreSearched(String name) throws IOException {
+        Path home = install(name, "25.0.3");
+
+        assertThat(JavaInstallations.candidates(Map.of(), folder.toString())).contains(home);
     }
 
     @Test
-    void theErrorNamesTheNeededJavaAndTheSearchedFolders() {
-        assertThat(Launcher.noSuitableJava())
-                .startsWith("Mini Dynamo needs Java 25 or newer, but this is Java ")
-                .contains("JAVA_HOME", "/usr/lib/jvm");
+    void whatMavenWasToldOfIsFoundToo() throws IOException {
+        Path named = install("named", "27");
+        Path listed = install("listed", "25");
+        Files.writeString(
+                Files.createDirectory(folder.resolve(".m2")).resolve("toolchains.xml"),
+                "<configuration><jdkHome> " + listed + "\n</jdkHome></configuration>");
+        Map<String, String> variables = Map.of("JAVA27_HOME", named.toString(), "JAVA_HOME", "\0");
+
+        assertThat(JavaInstallations.candidates(variables, folder.toString()))
+                .contains(named, listed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Linux, apt install openjdk-25-jdk",
+        "Mac OS X, brew install",
+        "Windows 11, winget install"
+    })
+    void theAdviceSaysHowToGetAJdkOnThisSystem(String system, String command) {
+        assertThat(JavaInstallations.advice(system))
+                .startsWith("Mini Dynamo needs a JDK 25 or newer")
+                .contains(command, "JAVA25_HOME")
+                .endsWith("\"docker compose up\" needs no JDK.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"name\":\"Ann Lee\"}",
+                "\"quoted\"",
+                "\"",
+                "a\\\"b",
+                "\"a\\b\\",
+                "*",
+                "a?\\"
+            })
+    void quotesAndWildcardsSurviveTheRestartOnWindows(String argument) {
+        String quoted = Launcher.quotedForWindows(argument);
+
+        assertThat(quoted).startsWith("\"").endsWith("\"");
+        assertThat(WindowsArguments.split(quoted + " next")).containsExactly(argument, "next");
+    }
+
+    @Test
+    void aPatternThatAnOldJavaHasExpandedIsNoticed() {
+        assertThat(Launcher.hasExpandedPattern("x.jar put mood ???", "put", "mood", "src"))
+                .isTrue();
+        assertThat(Launcher.hasExpandedPattern("x.jar put a* *", "put", "a*", "src")).isTrue();
+        assertThat(Launcher.hasExpandedPattern("x.jar put a* b", "put", "a*", "b")).isFalse();
     }
 
     @Test
@@ -59,7 +125,7 @@ class LauncherTest {
     }
 
     private Path install(String name, String version) throws IOException {
-        Path home = Files.createDirectory(folder.resolve(name));
+        Path home = Files.createDirectories(folder.resolve(name));
         Files.writeString(
                 home.resolve("release"),
                 "IMPLEMENTOR=\"Nobody\"\nJAVA_VERSION=\"" + version + "\"\nOS_NAME=\"Linux\"\n");

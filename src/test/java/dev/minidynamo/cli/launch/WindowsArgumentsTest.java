@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 class WindowsArgumentsTest {
     private static final Charset WESTERN = Charset.forName("windows-1252");
@@ -32,10 +33,34 @@ class WindowsArgumentsTest {
     }
 
     /** Java takes "???" for a pattern, and replaces it with the names of files. */
+    @ParameterizedTest
+    @CsvSource({
+        "Привет, course|deploy|docker|target",
+        "???, src",
+        "猫猫猫, bin|src",
+        "*.md, README.md"
+    })
+    void anArgumentThatBecameTheNamesOfFilesIsRestored(String typed, String files) {
+        String[] received = ("put|mood|" + files + "|--w=2").split("\\|");
+
+        for (String java : List.of(JAVA, "java -cp lib/* dev.minidynamo.MiniDynamoApplication ")) {
+            assertThat(
+                            WindowsArguments.typed(
+                                    java + "put mood " + typed + " --w=2", WESTERN, received))
+                    .containsExactly("put", "mood", typed, "--w=2");
+        }
+    }
+
     @Test
-    void argumentsThatDoNotFitTheCommandLineAreRefused() {
-        assertThatThrownBy(() ->
-                        WindowsArguments.typed(JAVA + "put 猫猫猫", WESTERN, "put", "bin", "src"))
+    void aWildcardInAnOptionOfJavaChangesNothing() {
+        assertThat(WindowsArguments.typed("java -Xlog:gc* -jar x.jar get a", WESTERN, "get", "a"))
+                .containsExactly("get", "a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java @options put 猫猫猫", "java @options put ???"})
+    void argumentsThatDoNotFitTheCommandLineAreRefused(String line) {
+        assertThatThrownBy(() -> WindowsArguments.typed(line, WESTERN, "put", "bin", "src"))
                 .hasMessageContaining("cannot be restored");
     }
 

@@ -11,13 +11,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.DigestUtils;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -102,8 +107,45 @@ class PowerShellTest {
         }
         commands.addAll(blocks("powershell", Path.of("docs/cli.md")));
         expected.add("<mvnw><http://127.0.0.1:8000><spring-boot:run>");
+        expected.add(
+                "<java><http://127.0.0.1:8000><-jar><target/mini-dynamo.jar><put><user/1>"
+                        + "<{\"name\":\"Ann Lee\"}>");
 
         assertThat(inPowerShell(commands)).containsExactlyElementsOf(expected);
+    }
+
+    /** Does what the batch part of mvnw.cmd does: sets its variables, and runs its command. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void theWrapperForWindowsWorksInAnyFolderAndReportsAMissingJdk(int statusOfSearch)
+            throws IOException {
+        Path project = folder.resolve("O'Brien [1] $x");
+        Files.createDirectories(project.resolve(".mvn/wrapper"));
+        Path wrapper = Files.copy(Path.of("mvnw.cmd"), project.resolve("mvnw.cmd"));
+        Files.writeString(
+                project.resolve(".mvn/wrapper/maven-wrapper.properties"),
+                "distributionUrl=m-bin.zip");
+        String hash = DigestUtils.md5DigestAsHex("m-bin.zip".getBytes(StandardCharsets.UTF_8));
+        Path maven = Files.createDirectories(project.resolve("wrapper/dists/m/" + hash));
+        Files.writeString(folder.resolve("java"), "#!/bin/sh\necho answer\nexit " + statusOfSearch);
+        UnaryOperator<String> expanded =
+                text -> text.replace("%~dp0", project + "/").replace("%~f0", wrapper.toString());
+        List<String> commands = new ArrayList<>();
+        commands.add(
+                "$env:JAVA_HOME = $env:MVNW_REPOURL = ''; $env:__MVNW_ARG0_NAME__ = 'mvnw.cmd'");
+        commands.add("$env:MAVEN_USER_HOME = " + WINDOWS.quoted(project.toString()));
+        found("@SET \"(\\w+=.*)\"", wrapper)
+                .map(line -> expanded.apply(line).split("=", 2))
+                .forEach(set -> commands.add("$env:" + set[0] + " = " + WINDOWS.quoted(set[1])));
+        found("`powershell -noprofile \"(.*)\"`", wrapper).map(expanded).forEach(commands::add);
+        // Like the batch part, this reads only the output.
+        Files.write(folder.resolve("batch.ps1"), commands);
+
+        assertThat(inPowerShell(List.of("./batch.ps1", "exit 0")))
+                .isEqualTo(
+                        statusOfSearch == 0
+                                ? List.of("MVN_JDK=answer", "MVN_CMD=" + maven + "/bin/mvn.cmd")
+                                : List.of("answer", "MVN_ERROR=no JDK"));
     }
 
     private static List<String> blocks(String languages, Path page) throws IOException {

@@ -1,0 +1,180 @@
+package dev.minidynamo.cli.launch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds a Java that is new enough, for the jar and for the build.
+ *
+ * <p>{@code mvnw} runs this source file before anything is compiled. So it is written for Java 17,
+ * and uses no other file and no library.
+ */
+public final class JavaInstallations {
+
+    static final int NEEDED_JAVA = 25;
+
+    /** The exit status if there is no such Java. {@code mvnw} tells it from other failures. */
+    static final int NO_SUITABLE_JAVA = 2;
+
+    private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
+    private static final Pattern TOOLCHAIN = Pattern.compile("<jdkHome>\\s*([^<]*?)\\s*<");
+
+    /** The folders into which systems, package managers and IDEs install Java. */
+    private static final List<String> FOLDERS =
+            List.of(
+                    "/usr/lib/jvm",
+                    "/usr/java",
+                    "/opt",
+                    "/Library/Java/JavaVirtualMachines",
+                    "~/Library/Java/JavaVirtualMachines",
+                    "~/.sdkman/candidates/java",
+                    "~/.jdks",
+                    "C:/Program Files/Java",
+                    "C:/Program Files/Eclipse Adoptium",
+                    "C:/Program Files/Amazon Corretto",
+                    "C:/Program Files/Microsoft",
+                    "C:/Program Files/Zulu",
+                    "C:/Program Files/BellSoft",
+                    "/usr/lib64/jvm",
+                    "/usr/jdk",
+                    "/usr/local/java",
+                    "/opt/java",
+                    "/opt/homebrew/opt",
+                    "/usr/local/opt",
+                    "/home/linuxbrew/.linuxbrew/opt",
+                    "~/.asdf/installs/java",
+                    "~/.local/share/mise/installs/java",
+                    "~/AppData/Local/mise/installs/java",
+                    "~/scoop/apps",
+                    "~/.gradle/jdks",
+                    "~/.jabba/jdk",
+                    "~/.jbang/cache/jdks",
+                    "~/.jenv/versions",
+                    "~/.m2/jdks");
+
+    /** Where an installation has its home: as usual, on macOS, with scoop, and with Homebrew. */
+    private static final List<String> HOMES =
+            List.of("", "Contents/Home", "current", "libexec", "libexec/openjdk.jdk/Contents/Home");
+
+    /** The files in which Maven lists the JDKs that the user has named, and those it has found. */
+    private static final List<String> TOOLCHAIN_FILES =
+            List.of(".m2/toolchains.xml", ".m2/discovered-jdk-toolchains-cache.xml");
+
+    private JavaInstallations() {}
+
+    /** Prints the folder of a JDK for the build, or how to get one. */
+    public static void main(String[] args) {
+        Optional<Path> jdk = jdk();
+        System.out.print(jdk.map(Path::toString).orElseGet(JavaInstallations::advice));
+        System.out.flush();
+        System.exit(jdk.isPresent() ? 0 : NO_SUITABLE_JAVA);
+    }
+
+    /** Returns the folder of a Java that is new enough and has a compiler. */
+    static Optional<Path> jdk() {
+        return firstNewEnough(all().filter(JavaInstallations::hasCompiler));
+    }
+
+    private static boolean hasCompiler(Path home) {
+        return Stream.of("bin/javac", "bin/javac.exe").map(home::resolve).anyMatch(Files::exists);
+    }
+
+    /** Returns the lines for a user whose machine has no suitable Java. */
+    static String advice() {
+        return advice(System.getProperty("os.name"));
+    }
+
+    static String advice(String system) {
+        String command =
+                "sudo apt install openjdk-%1$d-jdk, or sudo dnf install java-%1$d-openjdk-devel";
+        if (system.startsWith("Windows")) {
+            command = "winget install EclipseAdoptium.Temurin.%d.JDK";
+        } else if (system.startsWith("Mac")) {
+            command = "brew install --cask temurin@%d";
+        }
+        return """
+        Mini Dynamo needs a JDK %1$d or newer, and found none. This is Java %2$d (%3$s).
+        To install one: %4$s
+        Or download it from https://adoptium.net. If it is in an unusual folder, set JAVA%1$d_HOME to it.
+        "docker compose up" needs no JDK.\
+        """
+                .formatted(
+                        NEEDED_JAVA,
+                        Runtime.version().feature(),
+                        System.getProperty("java.home"),
+                        command.formatted(NEEDED_JAVA));
+    }
+
+    /** Returns the folders that may contain a Java installation, the current one first. */
+    static Stream<Path> all() {
+        return Stream.concat(
+                path(System.getProperty("java.home")),
+                candidates(System.getenv(), System.getProperty("user.home")));
+    }
+
+    static Stream<Path> candidates(Map<String, String> variables, String userHome) {
+        Stream<String> names =
+                Stream.concat(
+                        Stream.of("JAVA_HOME", "JDK_HOME", "JAVA25_HOME"),
+                        new TreeMap<>(variables)
+                                .keySet().stream().filter(name -> name.matches("JAVA.+_HOME")));
+        Stream<Path> named = names.flatMap(name -> path(variables.getOrDefault(name, "")));
+        Stream<Path> installed =
+                FOLDERS.stream()
+                        .flatMap(folder -> path(folder.replace("~", userHome)))
+                        .filter(Path::isAbsolute)
+                        .flatMap(JavaInstallations::children)
+                        .flatMap(child -> HOMES.stream().map(child::resolve));
+        Stream<Path> ofMaven =
+                TOOLCHAIN_FILES.stream()
+                        .flatMap(file -> path(userHome + "/" + file))
+                        .flatMap(file -> TOOLCHAIN.matcher(read(file)).results())
+                        .flatMap(home -> path(home.group(1)));
+        return Stream.concat(named, Stream.concat(installed, ofMaven));
+    }
+
+    /** Returns nothing for a text that is empty, or no path on this system. */
+    private static Stream<Path> path(String text) {
+        try {
+            return text.isEmpty() ? Stream.of() : Stream.of(Path.of(text));
+        } catch (InvalidPathException e) {
+            return Stream.of();
+        }
+    }
+
+    private static Stream<Path> children(Path folder) {
+        String[] names = folder.toFile().list();
+        return names == null
+                ? Stream.of()
+                : Arrays.stream(names).sorted().flatMap(name -> path(folder + "/" + name));
+    }
+
+    static Optional<Path> firstNewEnough(Stream<Path> homes) {
+        return homes.filter(home -> version(home) >= NEEDED_JAVA).findFirst();
+    }
+
+    /** Returns the version of an installation, from its {@code release} file; 0 if it has none. */
+    static int version(Path home) {
+        Matcher version = VERSION.matcher(read(home.resolve("release")));
+        return version.find() ? Integer.parseInt(version.group(1)) : 0;
+    }
+
+    /** Returns an empty text if the file cannot be read. */
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}
