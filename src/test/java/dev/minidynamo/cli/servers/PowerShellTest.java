@@ -108,7 +108,7 @@ class PowerShellTest {
         commands.addAll(blocks("powershell", Path.of("docs/cli.md")));
         expected.add("<mvnw><http://127.0.0.1:8000><spring-boot:run>");
         expected.add(
-                "<java><http://127.0.0.1:8000><-jar><target/mini-dynamo.jar><put><user/1>"
+                "<curl><http://127.0.0.1:8000><-X><PUT><http://localhost:9001/kv/user/1><-d>"
                         + "<{\"name\":\"Ann Lee\"}>");
 
         assertThat(inPowerShell(commands)).containsExactlyElementsOf(expected);
