@@ -44,6 +44,7 @@ public enum ReleasedJar {
     /** The release from which every build upgrades. */
     public static final ReleasedJar LAST = TWELFTH;
 
+    private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
     private static final Path SAVED = Path.of("src/test/resources/golden/folders");
 
@@ -70,21 +71,22 @@ public enum ReleasedJar {
         }
         Files.createDirectories(FOLDER);
         ExternalProgram.GIT.require();
-        if (!runs("git", "cat-file", "-e", commit + "^{commit}")) {
+        if (!runs(HERE, "git", "cat-file", "-e", commit + "^{commit}")) {
             return ExternalProgram.missing(
                     "the history of this repository (git fetch --unshallow)");
         }
         System.out.println("upgrade: building the released version, " + commit);
         Path source = Files.createTempDirectory(FOLDER, "source-");
-        must("git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
-        must("git", "-C", source.toString(), "checkout", "--quiet", commit);
+        must(HERE, "git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
+        must(source, "git", "checkout", "--quiet", commit);
+        // In its own folder, because the pom names the sources of the launcher by a relative path.
         must(
-                "./mvnw",
+                source,
+                HERE.resolve("mvnw").toString(),
                 "--batch-mode",
                 option,
                 "-Dmaven.test.skip=true",
                 "-Dcyclonedx.skip=true",
-                "--file=" + source,
                 "package");
         Path made = source.resolve(built).resolve("mini-dynamo.jar");
         Path copy = Files.createTempFile(Files.createDirectories(CACHE), commit, ".part");
@@ -124,16 +126,19 @@ public enum ReleasedJar {
                 .isZero();
     }
 
-    private static void must(String... command) throws IOException, InterruptedException {
-        if (!runs(command)) {
+    private static void must(Path folder, String... command)
+            throws IOException, InterruptedException {
+        if (!runs(folder, command)) {
             throw new AssertionError(
                     String.join(" ", command) + " failed:\n" + Files.readString(log()));
         }
     }
 
-    private static boolean runs(String... command) throws IOException, InterruptedException {
+    private static boolean runs(Path folder, String... command)
+            throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(command));
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
         return builder.redirectOutput(log().toFile()).start().waitFor() == 0;
     }
 
