@@ -84,10 +84,7 @@ public final class ConnectionLimiter implements Connection.Listener {
         }
         long silentMillis =
                 socketOf(connection) instanceof IdleTimeout socket ? socket.getIdleFor() : 0;
-        boolean inRequest =
-                connection.getMessagesIn()
-                                > connection.getMessagesOut() - interimResponses(connection)
-                        || hasUnreadAnswer(connection);
+        boolean inRequest = isUnanswered(connection) || hasUnreadAnswer(connection);
         return inRequest ? silentMillis - MAX_PAUSE_MILLIS : silentMillis;
     }
 
@@ -106,6 +103,11 @@ public final class ConnectionLimiter implements Connection.Listener {
                         attributes.setAttribute(
                                 INTERIM_RESPONSES,
                                 connection.getMessagesOut() - connection.getMessagesIn()));
+    }
+
+    private static boolean isUnanswered(Connection connection) {
+        return connection.getMessagesIn()
+                > connection.getMessagesOut() - interimResponses(connection);
     }
 
     private static long interimResponses(Connection connection) {
@@ -137,7 +139,7 @@ public final class ConnectionLimiter implements Connection.Listener {
     private static boolean isWaiting(Connection connection) {
         return socketOf(connection) instanceof EventLoopConnector.Client client
                 && client.waitingRequest == connection.getMessagesIn()
-                && connection.getMessagesIn() > connection.getMessagesOut();
+                && isUnanswered(connection);
     }
 
     private void warnOnce() {
