@@ -20,7 +20,11 @@ trap 'exit 1' HUP INT TERM
 work=$(mktemp -d "$to.unfinished.XXXXXX")
 log=$work/unfinished
 mkdir "$log"
-cp "$from/clock" "$from/ring" "$from/earlier" "$work"
+cp "$from/clock" "$work"
+# A node has these only after the members have agreed on their first ring.
+for file in ring earlier; do
+  [ ! -e "$from/$file" ] || cp "$from/$file" "$work"
+done
 cp "$from/kv/complete" "$log"
 
 # Hard links keep the segments that compaction deletes during the copy. They are complete if the manifest has not changed meanwhile.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -91,7 +92,13 @@ public final class HttpTransport implements Transport, AutoCloseable {
             ClusterConfig config, BatchHeaderExchange headerExchange, LinkFaults linkFaults) {
         context =
                 new PeerQueue.Context(
-                        loop, headerExchange, linkFaults, mismatchedPeers, secret, tls);
+                        loop,
+                        headerExchange,
+                        linkFaults,
+                        mismatchedPeers,
+                        UUID.randomUUID(),
+                        secret,
+                        tls);
         updatePeers(config);
     }
 

@@ -37,8 +37,6 @@ final class PeerConnection {
     /** After a failed attempt to connect, requests fail at once for this time. */
     private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final UUID THIS_PROCESS = UUID.randomUUID();
-
     private final NodeId peer;
     private final String address;
     private final String host;
@@ -63,7 +61,7 @@ final class PeerConnection {
         record Unanswered(Reply failure) implements Result {}
     }
 
-    PeerConnection(Member peer, @Nullable String secret, @Nullable SSLContext tls) {
+    PeerConnection(Member peer, UUID process, @Nullable String secret, @Nullable SSLContext tls) {
         this.peer = peer.id();
         this.address = peer.address();
         this.host = peer.host();
@@ -76,7 +74,7 @@ final class PeerConnection {
                 %s%s: %s\r
                 Content-Type: application/octet-stream\r
                 """
-                        .formatted(address, token, HttpTransport.PROCESS_HEADER, THIS_PROCESS)
+                        .formatted(address, token, HttpTransport.PROCESS_HEADER, process)
                         .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -79,13 +80,14 @@ final class PeerQueue {
             BatchHeaderExchange headerExchange,
             LinkFaults linkFaults,
             RingMismatchTracker mismatchedPeers,
+            UUID process,
             @Nullable String secret,
             @Nullable SSLContext tls) {}
 
     PeerQueue(String name, ClusterConfig.Member peer, Context context) {
         this.peer = peer.id();
         this.context = context;
-        this.connection = new PeerConnection(peer, context.secret, context.tls);
+        this.connection = new PeerConnection(peer, context.process, context.secret, context.tls);
         this.sender = DiskWorkerThread.thread("to-" + peer.id() + "-" + name);
         for (int i = 0; i < Priority.values().length; i++) {
             queues.add(new ArrayDeque<>());

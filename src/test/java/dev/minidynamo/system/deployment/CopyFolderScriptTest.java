@@ -54,6 +54,13 @@ class CopyFolderScriptTest {
     }
 
     @Test
+    void aFolderThatHasNoRingYetIsCopied() throws Exception {
+        copy("rm n1/ring n1/earlier");
+
+        assertThat(copied("manifest")).hasContent("1,2");
+    }
+
+    @Test
     void aSegmentThatIsDeletedDuringTheCopyIsCopied() throws Exception {
         copy(COMPACT + "cp() { case $1 in *.seg) compact;; esac; command cp \"$@\"; }");
 

@@ -25,6 +25,8 @@ class RestoreIT {
     void aNodeWarnsOfEachCopyThatIsNotWholeOrNotInItsPlace() throws Exception {
         try (RealCluster cluster = RealCluster.hosted(1).start()) {
             assertThat(cluster.put("n1", "saved", "v")).isEqualTo(204);
+            cluster.await(
+                    "n1 has a ring", () -> Files.exists(cluster.folder().resolve("data/n1/ring")));
             FolderCommands.backUp(cluster);
             assertThat(cluster.log("n1")).doesNotContain("WARN");
 
@@ -32,7 +34,7 @@ class RestoreIT {
             assertThat(cluster.log("n1"))
                     .contains("starts empty, but \"n1\" in its folder is a data folder");
 
-            restore(cluster, "cp backup/n1/ring data/n1");
+            restore(cluster, "touch data/n1/lock && cp backup/n1/ring data/n1");
             assertThat(cluster.log("n1")).contains("its folder has a ring, but no log");
 
             restore(cluster, ManualCommands.block("sh restore").replace("n2", "n1"));
