@@ -39,6 +39,15 @@ public final class KeyQuery {
         return with("ttl", seconds);
     }
 
+    /** Restricts a list to the keys from {@code start} on, and before {@code end}. */
+    public KeyQuery between(@Nullable String start, @Nullable String end) {
+        return with("start", start).with("end", end);
+    }
+
+    public KeyQuery reversed() {
+        return with("reverse", "true");
+    }
+
     public KeyQuery explained() {
         return with("explain", "true");
     }

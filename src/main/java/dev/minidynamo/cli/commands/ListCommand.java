@@ -6,6 +6,7 @@ import dev.minidynamo.client.AnswerReader;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyLister;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,10 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
-/** {@code list}: prints the keys that begin with a prefix. */
+/** {@code list}: prints a range of keys. */
 @Command(
         name = "list",
         description =
@@ -37,6 +39,26 @@ public final class ListCommand extends AbstractClientCommand {
             defaultValue = "",
             description = "List only the keys that begin with this text.")
     private String prefix = "";
+
+    @Option(
+            names = "--start",
+            paramLabel = "KEY",
+            description =
+                    "List only the keys from this one on. It is the lower bound, also with"
+                            + " --reverse, and begins with the prefix.")
+    private @Nullable String start;
+
+    @Option(
+            names = "--end",
+            paramLabel = "KEY",
+            description = "List only the keys before this one.")
+    private @Nullable String end;
+
+    @Option(names = "--reverse", description = "List the same keys from the last to the first.")
+    private boolean reverse;
+
+    @Option(names = "--limit", paramLabel = "COUNT", description = "List at most this many keys.")
+    private long limit = Long.MAX_VALUE;
 
     @Option(
             names = "--r",
@@ -56,18 +78,24 @@ public final class ListCommand extends AbstractClientCommand {
     @Override
     int run() throws IOException {
         Writer out = new OutputStreamWriter(StandardOutput.open(), StandardCharsets.UTF_8);
-        KeyQuery query = mode.addTo(KeyQuery.NONE.r(r));
+        checkRange();
+        KeyQuery range = KeyQuery.NONE.between(start, end);
+        KeyQuery query = mode.addTo((reverse ? range.reversed() : range).r(r));
         byte[] beginning = AbstractKeyCommand.utf8(prefix);
         try (ProgressLine progress = new ProgressLine(!watch && ProgressLine.fitsBesideOutput())) {
             if (watch) {
                 return watch(
                         client.client(),
-                        query.pathOfList(beginning, /* cursor= */ "", KeyLimits.MAX_PAGE_KEYS),
+                        query.pathOfList(
+                                beginning,
+                                /* cursor= */ "",
+                                (int) Math.min(limit, KeyLimits.MAX_PAGE_KEYS)),
                         answer -> printState(answer, out));
             }
             new KeyLister(client.patientClient(), query)
                     .forEachPage(
                             beginning,
+                            limit,
                             page -> {
                                 progress.clear();
                                 print(page, out);
@@ -79,6 +107,36 @@ public final class ListCommand extends AbstractClientCommand {
         }
     }
 
+    /** Refuses bounds that a node accepts, but that give no keys or have no effect. */
+    private void checkRange() {
+        if (limit < 1) {
+            throw new CommandException(
+                    CommandException.USAGE, "--limit is " + limit + "; it must be 1 or more.");
+        }
+        checkBound("--start", start);
+        checkBound("--end", end);
+        if (start != null
+                && end != null
+                && !end.isEmpty()
+                && Arrays.compareUnsigned(
+                                AbstractKeyCommand.utf8(start), AbstractKeyCommand.utf8(end))
+                        > 0) {
+            throw new CommandException(
+                    CommandException.USAGE,
+                    "--start comes after --end, so no key lies between them. Swap them: --start is"
+                            + " the lower bound, also with --reverse.");
+        }
+    }
+
+    private void checkBound(String option, @Nullable String bound) {
+        if (bound != null && !bound.isEmpty() && !bound.startsWith(prefix)) {
+            throw new CommandException(
+                    CommandException.USAGE,
+                    "%s is a whole key, so it must begin with the prefix, as in \"%s%s\"."
+                            .formatted(option, prefix, bound));
+        }
+    }
+
     private void printState(ServerAnswer answer, Writer out) throws IOException {
         KeyPage page = AnswerReader.page(answer.http().bytes());
         if (page == null) {
@@ -87,7 +145,7 @@ public final class ListCommand extends AbstractClientCommand {
         print(page.keys(), out);
         out.write(System.lineSeparator());
         out.flush();
-        if (page.cursor() != null) {
+        if (page.cursor() != null && page.keys().size() < limit) {
             printError("more keys follow; --watch follows only these " + page.keys().size() + ".");
         }
     }

@@ -35,16 +35,24 @@ public final class KeyLister {
 
     /** Passes the keys of each page to {@code consumer}, on the calling thread. */
     public void forEachPage(byte[] prefix, Consumer<List<KeyPage.Entry>> consumer) {
+        forEachPage(prefix, Long.MAX_VALUE, consumer);
+    }
+
+    /** Does the same for the first {@code maxKeys} keys. */
+    public void forEachPage(byte[] prefix, long maxKeys, Consumer<List<KeyPage.Entry>> consumer) {
         Future<KeyPage> next = null;
         try {
-            KeyPage page = page(prefix, "", FIRST_PAGE_KEYS);
-            while (page.cursor() != null) {
+            KeyPage page = page(prefix, "", (int) Math.min(maxKeys, FIRST_PAGE_KEYS));
+            long left = maxKeys;
+            while (page.cursor() != null && page.keys().size() < left) {
+                left -= page.keys().size();
                 String cursor = page.cursor();
                 // Long pages need few round trips, but the keys beyond a page that ends early
                 // are listed in vain.
-                int limit =
+                int wanted =
                         Math.clamp(
                                 10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);
+                int limit = (int) Math.min(left, wanted);
                 long bytes = page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum();
                 next =
                         bytes <= MAX_BYTES_TO_READ_AHEAD

@@ -103,6 +103,48 @@ class KeyCommandsTest extends CommandLineFixture {
     }
 
     @Test
+    void aListHasBoundsADirectionAndALimit() throws IOException {
+        store("diary/1", "diary/2", "diary/3", "diary/4", "diary/5", "e");
+        String[] range = {"--prefix=diary/", "--start=diary/2", "--end=diary/5", "--limit=2"};
+
+        assertThat(printedBy("list", range).lines()).containsExactly("diary/2", "diary/3");
+        assertThat(printedBy("list", range[0], range[1], range[2], "--reverse").lines())
+                .containsExactly("diary/4", "diary/3", "diary/2");
+        assertThat(printedBy("list", "--start=diary/5", "--end=").lines())
+                .containsExactly("diary/5", "e");
+    }
+
+    @Test
+    void aLimitHoldsAcrossPages() throws IOException {
+        String lines =
+                IntStream.range(1000, 2200)
+                        .mapToObj(i -> LINE.replace("\"a\"", "\"" + i + "\""))
+                        .collect(Collectors.joining());
+        assertThat(atNode("import", Files.writeString(folder.resolve("many"), lines).toString()))
+                .isZero();
+
+        assertThat(printedBy("list", "--limit=1001", "--reverse").lines())
+                .hasSize(1001)
+                .startsWith("2199")
+                .endsWith("1199");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --reverse --start=b --end=a | Swap them
+                    --prefix=diary/ --start=2026 | --start is a whole key, so it must begin with the prefix, as in "diary/2026"
+                    --prefix=diary/ --end=2026 | --end is a whole key
+                    --limit=0 | it must be 1 or more
+                    """)
+    void aMistakenRangeIsExplained(String words, String advice) {
+        assertThat(atNode("list", words.split(" "))).isEqualTo(2);
+        assertThat(err.toString()).contains(advice);
+    }
+
+    @Test
     void theQuestionOfADeletionShowsWhatItHasFound() throws IOException {
         store(
                 "shop/1",
