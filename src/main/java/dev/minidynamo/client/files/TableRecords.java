@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
  */
 final class TableRecords implements RecordReader {
 
-    /** A cell that is alone in its line is a key if it is one word, and otherwise a remark. */
+    /**
+     * Below a header, a cell that is alone in its line is a key if it is one word, and otherwise a
+     * remark.
+     */
     private static final Pattern WORD = Pattern.compile("\\s*[\\p{L}\\p{N}]\\S*\\s*");
 
     private final FileText text;
@@ -213,7 +216,9 @@ final class TableRecords implements RecordReader {
             return expectsRemarks && row.isRemark(names.size());
         }
         return row.isRemark(names.size())
-                || (row.cells().size() == 1 && !WORD.matcher(row.cells().getFirst()).matches());
+                || (row.cells().size() == 1
+                        && !options.isHeaderless()
+                        && !WORD.matcher(row.cells().getFirst()).matches());
     }
 
     private @Nullable String flawOf(Row row) {

@@ -530,6 +530,16 @@ class ImportFileTest {
     }
 
     @Test
+    void withoutAHeaderARowOfOneCellIsKept() throws IOException {
+        assertThat(
+                        read(
+                                "tea,rye bread\nwhole milk\nrice,jam,oil\n",
+                                key("column 1").with(ImportOption.HEADER, "none")))
+                .hasSize(3)
+                .contains("p/whole milk {\"column 1\":\"whole milk\"}");
+    }
+
+    @Test
     void repeatedKeysAreCountedUpToALimit() {
         RepeatedKeys repeated = new RepeatedKeys(false);
         for (int i = 0; i <= RepeatedKeys.MAX_KEYS; i++) {
