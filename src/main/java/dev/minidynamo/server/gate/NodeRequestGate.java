@@ -13,6 +13,7 @@ import dev.minidynamo.server.kv.QueryParameters;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
@@ -195,7 +196,11 @@ public final class NodeRequestGate extends RequestGate {
             HttpBodyMemoryBudget.Reservation reservation =
                     routeLimits.responseBudget().newReservation();
             if (reservation.growTo(body.capacity())) {
-                response.write(true, body, Callback.from(reservation::release, callback));
+                // Jetty adds a Content-Length if the first write is the last. A 304 must have none:
+                // 0 means an
+                // empty value, and OkHttp would wait for any other number of bytes.
+                boolean last = response.getStatus() != HttpStatus.NOT_MODIFIED_304;
+                response.write(last, body, Callback.from(reservation::release, callback));
             } else {
                 response.reset();
                 addHeaders();

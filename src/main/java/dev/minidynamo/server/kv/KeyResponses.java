@@ -156,9 +156,7 @@ final class KeyResponses {
                         "Last-Modified",
                         DateGenerator.formatDate(
                                 ConditionalRequests.lastModifiedMillis(writtenMillis, nowMillis)));
-        if (status == 304) {
-            answer.header("Content-Length", Integer.toString(cell.value().length));
-        }
+
         if (cell.expiresAtMillis() != Cell.NEVER) {
             answer.header(KeyHeaders.EXPIRES, Long.toString(cell.expiresAtMillis()));
         }

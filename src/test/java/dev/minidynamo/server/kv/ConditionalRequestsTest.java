@@ -27,7 +27,7 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
 
         assertThat(answer.status()).isEqualTo(304);
         assertThat(answer.body()).isEmpty();
-        assertThat(answer.header("Content-Length")).as("of the value").isEqualTo("1");
+        assertThat(answer.header("Content-Length")).as("OkHttp would wait for a body").isEmpty();
         String twoLines = "If-None-Match: \"x\"\r\nIf-None-Match: " + etag + "\r\n";
         assertThat(send("GET", "/kv/etag", twoLines, new byte[0]).status()).isEqualTo(304);
         put("/kv/etag", "w");
