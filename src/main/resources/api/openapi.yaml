@@ -124,6 +124,7 @@ paths:
         "413": { $ref: "#/components/responses/ValueTooLarge" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
+        "502": { $ref: "#/components/responses/NoAnswer" }
         "503": { $ref: "#/components/responses/WriteUnavailable" }
         "507": { $ref: "#/components/responses/DiskFull" }
     delete:
@@ -146,6 +147,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
+        "502": { $ref: "#/components/responses/NoAnswer" }
         "503": { $ref: "#/components/responses/WriteUnavailable" }
         "507": { $ref: "#/components/responses/DiskFull" }
 
@@ -205,15 +207,12 @@ paths:
         - $ref: "#/components/parameters/ifUnmodifiedSince"
       responses:
         "200":
-          description: A page of keys, or the value of `key`.
+          description: A page of keys. With `key`, the answer is that of `/kv/{key}` instead, which a generated client should use.
           headers:
             ETag: { $ref: "#/components/headers/ETag" }
           content:
             application/json:
-              schema:
-                anyOf:
-                  - $ref: "#/components/schemas/Page"
-                  - $ref: "#/components/schemas/Explained"
+              schema: { $ref: "#/components/schemas/Page" }
             "*/*":
               schema: {}
         "300": { $ref: "#/components/responses/Siblings" }
@@ -317,6 +316,7 @@ paths:
           description: The body or a value is too large, or there are too many lines; nothing was stored.
           content: *batchProblem
         "415": { $ref: "#/components/responses/Coded" }
+        "502": { $ref: "#/components/responses/NoAnswer" }
         "503":
           description: >-
             At least one line has failed or was not attempted; `results` says which. Repeat those whose `status` is 503. An overloaded node
@@ -688,6 +688,9 @@ components:
     KeyTooLong:
       description: The key is longer than 1,024 bytes; nothing was stored.
       content: *problem
+    NoAnswer:
+      description: Only from the dashboard. The node to which it passed the write gave no answer, so the write may still appear.
+      content: *problem
     Unavailable:
       description: The read quorum was not reached.
       headers:
@@ -823,10 +826,10 @@ components:
       description: A value, as in a line of an export.
       properties:
         value:
-          type: [string, object, array]
+          type: string
           description: >-
-            The value as text. An answer has it only if it is UTF-8 of up to 1 MiB without control characters. In a request, an object
-            or an array is stored as `application/json`.
+            The value as text. An answer has it only if it is UTF-8 of up to 1 MiB without control characters. A request may also have
+            an object or an array here, which is stored as `application/json`.
         valueBase64: { type: string, contentEncoding: base64, description: Any other value. }
         contentType: { type: string, description: Missing for `application/octet-stream`. }
         expiresAtMillis: { type: integer, format: int64, description: "When the value expires, in milliseconds since 1970." }
@@ -837,7 +840,7 @@ components:
           properties:
             values: { type: array, items: { $ref: "#/components/schemas/ValueFields" }, description: The several values of a key that keeps siblings. }
     BatchLine:
-      description: Has `key` or `keyEncoded`, and either a value, `delete` or `get`.
+      description: Has `key` or `keyEncoded`, and either a value, `values`, `delete` or `get`. Beside one of the others, an empty `values` is ignored.
       allOf:
         - $ref: "#/components/schemas/Values"
         - type: object

@@ -221,6 +221,9 @@ public final class JsonLineReader implements KeySource {
 
         KeyLine toLine(boolean batch) {
             byte[] name = keyBytes();
+            if (values != null && values.isEmpty() && (bytes != null || get || delete)) {
+                values = null; // generated clients send an empty list for one that is not set
+            }
             boolean stores = bytes != null || values != null;
             if ((get && delete) || ((get || delete) && stores) || (get && !context.isEmpty())) {
                 throw new InvalidInputException(

@@ -247,7 +247,8 @@ class ContractIT {
                         method.equals("put") ? "value " + round : null,
                         made.headers().toArray(String[]::new));
         String what = method + " " + made.path() + " gives " + answer.statusCode();
-        check(description.operation(path, method), answer, what);
+        boolean readsKey = method.equals("get") && made.path().matches("/kv\\?(.*&)?key=.*");
+        check(description.operation(readsKey ? "/kv/{key}" : path, method), answer, what);
         lastVersion = answer.headers().firstValue("ETag").orElse(lastVersion);
         if (made.wrong()) {
             assertThat(answer.statusCode()).as(what).isEqualTo(400);

@@ -23,6 +23,7 @@ public final class ManualCommands {
                         .matcher(
                                 Files.readString(Path.of("docs/operating.md"))
                                         + Files.readString(Path.of("docs/emergencies.md"))
+                                        + Files.readString(Path.of("docs/applications.md"))
                                         + Files.readString(Path.of("deploy/README.md")));
         assertThat(block.find()).as(mark).isTrue();
         return block.group(1);

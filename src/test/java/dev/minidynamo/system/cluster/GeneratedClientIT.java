@@ -1,0 +1,105 @@
+package dev.minidynamo.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.RealCluster;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes a client with the manual's command, and uses it. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the manual's commands are a shell's")
+class GeneratedClientIT {
+
+    private static final String PROGRAM =
+            """
+            import org.openapitools.client.api.KeysAndValuesApi;
+            import org.openapitools.client.model.*;
+            import org.springframework.core.io.ByteArrayResource;
+
+            final KeysAndValuesApi api = new KeysAndValuesApi();
+
+            void put(String key, String value, String context) {
+                api.put(key, new ByteArrayResource(value.getBytes()), null, null, null, null, null, null, null, context, null);
+            }
+
+            String get(String key, Integer wait, String etag) throws IOException {
+                var answer = api.getWithHttpInfo(key, null, null, null, null, null, null, wait, etag, null, null, null);
+                return answer.getStatusCode().value() + (answer.hasBody() ? " " + new String(answer.getBody().getContentAsByteArray()) : "");
+            }
+
+            List<String> list(String prefix) {
+                return api.callList(null, prefix, null, null, null, null, null, true, null, null, null, null, null, null, null, null, null, null, null, null)
+                        .getKeys().stream().map(entry -> entry.getKey() + "=" + entry.getValue()).toList();
+            }
+
+            BatchResult batch(BatchLine... lines) {
+                return api.batch(List.of(lines), null, null, null, null, null, null).getResults().getLast();
+            }
+
+            void main() throws Exception {
+                put("a/b c+d", "one", null);
+                IO.println("get " + get("a/b c+d", null, null));
+                IO.println("batch " + batch(new BatchLine().key("a/e").value("two")).getOutcome());
+                IO.println("list " + list("a/"));
+                api.delete("a/b c+d", null, null, null, null, null, null, null);
+                batch(new BatchLine().key("a/e").delete(true));
+                IO.println("deleted " + list("a/"));
+
+                put("cart/ann", "milk", null);
+                put("cart/ann", "tea", null);
+                BatchResult cart = batch(new BatchLine().key("cart/ann").get(true));
+                String merged = cart.getValues().stream().map(ValueFields::getValue).sorted().collect(Collectors.joining(","));
+                put("cart/ann", merged, cart.getContext());
+                IO.println("merged " + get("cart/ann", null, null));
+
+                IO.println("unchanged " + get("cart/ann", 1, "*"));
+                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS).execute(() -> put("later", "now", null));
+                IO.println("waited " + get("later", 60, null));
+            }
+            """;
+
+    @Test
+    void theClientWritesReadsListsMergesAndWaits() throws Exception {
+        try (RealCluster cluster = RealCluster.hosted(1).start()) {
+            Path folder = cluster.folder();
+
+            Files.copy(
+                    Path.of("target/dependency/openapi-generator-cli.jar"),
+                    folder.resolve("openapi-generator-cli.jar"));
+            ManualCommands.type(
+                    folder,
+                    ManualCommands.block("sh generate")
+                            .replace("http://localhost:9001", cluster.url("n1")));
+            Files.writeString(folder.resolve("client/src/main/java/Use.java"), PROGRAM);
+            // RestClient would prefer Jetty's client, whose threads keep the program from ending.
+            String libraries =
+                    Stream.of(System.getProperty("runtime.libraries").split(File.pathSeparator))
+                            .filter(jar -> !jar.contains("jetty-"))
+                            .collect(Collectors.joining(File.pathSeparator));
+
+            ManualCommands.type(
+                    folder, "java -cp '" + libraries + "' client/src/main/java/Use.java >printed");
+
+            assertThat(folder.resolve("printed"))
+                    .hasContent(
+                            """
+                            get 200 one
+                            batch written
+                            list [a/b c+d=one, a/e=two]
+                            deleted []
+                            merged 200 milk,tea
+                            unchanged 304
+                            waited 200 now
+                            """);
+        }
+    }
+}
