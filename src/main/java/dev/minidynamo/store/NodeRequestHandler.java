@@ -103,6 +103,8 @@ final class NodeRequestHandler implements RequestHandler {
                                 }
                                 onReply.accept(reply);
                             });
+            case Request.Write copy when catchUp.isAwaitedHandover(from, copy) ->
+                    replica.write(from, copy, catchUp.countingIfNew(copy.key(), onReply));
             case Request.Write write -> replica.write(from, write, onReply);
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->

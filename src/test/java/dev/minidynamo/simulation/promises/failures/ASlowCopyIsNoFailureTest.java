@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -95,6 +96,69 @@ class ASlowCopyIsNoFailureTest {
         story.restartWithEmptyDisk(N1);
 
         assertSlowAndWithoutProblems(() -> story.isSettled(N1, N2, N3));
+    }
+
+    /** The earlier owner hands over two values a second, while comparisons time out. */
+    @Test
+    void aJoiningNodeThatIsHandedItsKeysMakesProgress() {
+        write(true);
+        startN4WithoutComparisons();
+        int[] handedOver = {0};
+        story.node(N4)
+                .intercept(real ->
+                        (from, request, onReply) -> {
+                            long delay =
+                                    request instanceof Request.Write ? 500L * handedOver[0]++ : 0;
+                            story.after(
+                                    delay,
+                                    () ->
+                                            story.runAt(
+                                                    N4, _ -> real.handle(from, request, onReply)));
+                        });
+        story.moveToMembers(N1, N2, N3, N4);
+        story.waitFor(seconds(25));
+
+        assertThat(story.node(N4).store().status().liveKeys()).isBetween(30L, KEYS - 1L);
+        assertThat(story.node(N4).catchUp().pendingPartitions()).isPositive();
+        assertThat(story.node(N4).status().problems()).isEmpty();
+    }
+
+    /** The earlier owner repeats its handover, because the other owners do not confirm it. */
+    @Test
+    void copiesThatAJoiningNodeHasAlreadyAreNoProgress() {
+        write(true);
+        startN4WithoutComparisons();
+        for (int node : List.of(N1, N2, N3)) {
+            ignoreAt(node, request -> request instanceof Request.Write);
+        }
+        story.moveToMembers(N1, N2, N3, N4);
+        story.waitFor(seconds(40));
+
+        assertThat(story.node(N4).store().status().liveKeys()).isEqualTo(KEYS);
+        assertThat(story.node(N4).status().problems())
+                .anyMatch(problem -> problem.text().contains("makes no progress"));
+    }
+
+    private void startN4WithoutComparisons() {
+        story.startNewcomer(N4);
+        story.waitUntil(() -> story.isUp(N4), seconds(5));
+        for (int node : List.of(N1, N2, N3)) {
+            ignoreAt(
+                    node,
+                    request ->
+                            request instanceof Request.TreeHashes
+                                    || request instanceof Request.LeafList);
+        }
+    }
+
+    private void ignoreAt(int node, Predicate<Request> ignored) {
+        story.node(node)
+                .intercept(real ->
+                        (from, request, onReply) -> {
+                            if (!ignored.test(request)) {
+                                real.handle(from, request, onReply);
+                            }
+                        });
     }
 
     /** The leaving member is removed once the others have copied, and they object until then. */
