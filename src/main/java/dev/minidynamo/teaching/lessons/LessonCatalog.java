@@ -111,9 +111,10 @@ public final class LessonCatalog {
             return "The read returns {answer}. R + W = {r+w} is more than N = {n}, so at least one"
                     + " of the answers includes the write.";
         }
+        // Below an old answer, the page itself explains why R and W allow it.
         return script.answer().equals("soup")
-                ? "The read returns soup, the old value! R + W = {r+w} is not more than N = {n}, so"
-                        + " a read can miss the write."
+                ? "The read returns soup, the old value! The write had not yet reached any node"
+                        + " whose answer counted."
                 : "The read returns {answer}, but only by luck: R + W = {r+w} is not more than N ="
                         + " {n}.";
     }

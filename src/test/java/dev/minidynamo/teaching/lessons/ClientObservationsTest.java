@@ -43,6 +43,15 @@ public class ClientObservationsTest {
     }
 
     @Test
+    void theStepWithAnOldReadLeavesTheRuleToTheContradiction() {
+        Recording recording = LessonCatalogTest.lesson("quorums", Map.of("r", 1, "w", 1));
+        assertThat(recording.steps().get(3).text())
+                .startsWith("The read returns soup, the old value!")
+                .doesNotContain("R + W");
+        assertThat(recording.told().contradictions().getFirst().text()).contains("R + W = 2");
+    }
+
+    @Test
     void eachRequestNamesItsQuestionAndItsAnswer() {
         Recording recording = LessonCatalogTest.lesson("quorums", Map.of());
         assertThat(recording.told().requests())
