@@ -137,7 +137,7 @@ public record ConsoleResult(
         String headline =
                 mayBeOld
                         ? oldHeadline(response, form.node(), unreachable)
-                        : headline(form, response);
+                        : headline(form, response, cluster.config().n());
         Map<String, List<Row>> rounds = new LinkedHashMap<>();
         for (ExplainResponse.Round round : response.rounds()) {
             rounds.put(
@@ -237,15 +237,26 @@ public record ConsoleResult(
                         .formatted(answering, others, unreachable.isEmpty() ? "and" : "which");
     }
 
-    private static String headline(ConsoleForm form, ExplainResponse response) {
+    private static String headline(ConsoleForm form, ExplainResponse response, int n) {
         String done = form.puts() ? "stored" : "deleted";
         String why = String.valueOf(response.why());
         String acks =
                 DisplayFormat.count(
                         good(response), fallbacks(response).isEmpty() ? "replica" : "node");
         return switch (response.outcome()) {
-            case WRITTEN ->
-                    "%s on %s (W=%d).".formatted(capitalize(done), acks, response.required());
+            case WRITTEN -> {
+                // The other replicas usually store the write a moment after the answer.
+                long good = good(response);
+                yield good < n && fallbacks(response).isEmpty()
+                        ? "%s. %d of %d replicas %s enough for the answer (W=%d)."
+                                .formatted(
+                                        capitalize(done),
+                                        good,
+                                        n,
+                                        good == 1 ? "was" : "were",
+                                        response.required())
+                        : "%s on %s (W=%d).".formatted(capitalize(done), acks, response.required());
+            }
             case FOUND ->
                     response.siblings().size() > 1
                             ? response.siblings().size() + " concurrent values."

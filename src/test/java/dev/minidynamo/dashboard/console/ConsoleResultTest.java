@@ -270,8 +270,34 @@ class ConsoleResultTest {
     void aDeleteIsNotSaidToBeStored() {
         Map<String, Object> response =
                 answers("written", replica("n1", "ack", 1), replica("n2", "ack", 2));
-        assertThat(result("delete", response).headline()).startsWith("Deleted on 2 replicas (W=1)");
-        assertThat(result("put", response).headline()).startsWith("Stored on 2 replicas (W=1)");
+        assertThat(result("delete", response).headline()).startsWith("Deleted. ");
+        assertThat(result("put", response).headline()).startsWith("Stored. ");
+    }
+
+    @Test
+    void aWriteSaysHowManyOfItsReplicasWereEnoughForTheAnswer() {
+        assertThat(headlineOfPut(1, "ack", "pending", "pending"))
+                .isEqualTo("Stored. 1 of 3 replicas was enough for the answer (W=1).");
+        assertThat(headlineOfPut(2, "ack", "ack", "pending"))
+                .isEqualTo("Stored. 2 of 3 replicas were enough for the answer (W=2).");
+        assertThat(headlineOfPut(3, "ack", "ack", "ack")).isEqualTo("Stored on 3 replicas (W=3).");
+    }
+
+    private static String headlineOfPut(int w, String n1, String n2, String n3) {
+        List<Object> replicas =
+                List.of(replica("n1", n1, 1), replica("n2", n2, 2), replica("n3", n3, 3));
+        return result(
+                        "put",
+                        Map.of(
+                                "token",
+                                "9f",
+                                "outcome",
+                                "written",
+                                "required",
+                                w,
+                                "replicas",
+                                replicas))
+                .headline();
     }
 
     @Test
