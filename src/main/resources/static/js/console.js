@@ -12,6 +12,15 @@ export function startConsole() {
     document.getElementById("console-filled").value = "";
     dropOtherAnswer();
   });
+  on("part", (place) => place === "console-result" && showAnswer());
+}
+
+/** Scrolls just enough to show the answer, unless the visitor has scrolled away from the console. */
+function showAnswer() {
+  const { top, bottom } = document.getElementById("console-form").getBoundingClientRect();
+  if (bottom < 0 || top > innerHeight) return;
+  const result = document.getElementById("console-result");
+  (result.querySelector(".value") ?? result.querySelector(".headline"))?.scrollIntoView({ block: "nearest" });
 }
 
 /**

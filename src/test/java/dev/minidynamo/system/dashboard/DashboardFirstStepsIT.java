@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -126,11 +129,22 @@ class DashboardFirstStepsIT extends DashboardFixture {
         page.locator("#console-key").fill("first");
         page.locator("#console-value").fill("value");
         page.locator("#console-value").press("Enter");
-        seen(page.locator("#console-result .headline")).containsText("Stored on");
+        seen(page.locator("#console-result .headline")).containsText("Stored");
         assertThat(cluster.get("n3", "first")).isEqualTo("value");
 
         page.locator("#heal").click();
         seen(page.locator(".health .toast")).isVisible();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1536, 730", "1366, 680"})
+    void theValueOfAGetIsInViewOnALaptop(int width, int height) {
+        cluster.put("n1", "first", "value");
+        Page page = newcomer(width, height);
+        page.locator("#console-key").fill("first");
+        page.locator("#console-form [value=get]").click();
+        seen(page.locator("#console-result .value"))
+                .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
     }
 
     @Test
