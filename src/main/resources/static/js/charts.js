@@ -1,4 +1,4 @@
-// Four charts of the last five minutes, with a band for each time in which a node was away or catching up, or the network was split.
+// Three charts of the last five minutes, with a band for each time in which a node was away or catching up, or the network was split.
 /* global uPlot */
 import { on } from "./bus.js";
 import { clock } from "./part.js";
@@ -78,10 +78,9 @@ function build() {
     { label: "p50", ...area("accent"), get: (s) => s.p50 },
     { label: "p99", stroke: colour("warn"), dash: [4, 3], get: (s) => s.p99 },
   ]);
-  const byNode = (field) =>
-    nodes.map(({ id, slot }, i) => ({ label: id, ...area(`n${slot}`), dash: dashes[i % dashes.length], get: (s) => s[field]?.[id] ?? null }));
-  chart("hints", byNode("hints"), WHOLE_STEPS);
-  chart("divergence", byNode("lacking"), WHOLE_STEPS);
+  const lacking = (id) => (s) => (s.lackingUnknown?.includes(id) ? null : (s.lacking?.[id] ?? null));
+  const byNode = nodes.map(({ id, slot }, i) => ({ label: id, ...area(`n${slot}`), dash: dashes[i % dashes.length], get: lacking(id) }));
+  chart("divergence", byNode, WHOLE_STEPS);
 }
 
 const pale = (name, opacity) => colour(name).replace("rgb(", "rgba(").replace(")", `, ${opacity})`);

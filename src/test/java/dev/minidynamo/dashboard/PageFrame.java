@@ -111,9 +111,9 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
         }
         assertThat(column.charted)
                 .as("%s in %s", column.node, this)
-                .isEqualTo(column.lacks.replace("unknown", "0").replaceAll("[a-z ]", ""));
+                .isEqualTo(column.lacks.replace("unknown", "–").replaceAll("[a-z ]", ""));
         if (column.detail.contains("% caught up")) {
-            assertThat(column.charted).as("%s", this).isNotEqualTo("0");
+            assertThat(column.charted).as("%s", this).isNotIn("0", "–");
         }
     }
 }

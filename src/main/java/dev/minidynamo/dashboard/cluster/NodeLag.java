@@ -37,7 +37,8 @@ public record NodeLag(boolean behind, long keys, Accuracy accuracy) {
                         : cluster.hintsFor(node.id());
         Optional<CatchUpProgress> progress = cluster.catchUpOf(node);
         boolean behind = missed > 0 || progress.isPresent();
-        long estimate = Math.max(missed, progress.map(CatchUpProgress::lackingKeys).orElse(0L));
+        long counted = Math.max(missed, progress.map(CatchUpProgress::lackingKeys).orElse(0L));
+        long estimate = withoutRepeatedKeys(counted, cluster, id);
         long rows = cluster.copies().rowsLackedBy(id);
         if (estimate > rows) {
             return new NodeLag(behind, estimate, Accuracy.ESTIMATE);
@@ -53,12 +54,38 @@ public record NodeLag(boolean behind, long keys, Accuracy accuracy) {
         return new NodeLag(behind, rows, complete ? Accuracy.EXACT : Accuracy.LOWER_BOUND);
     }
 
+    /**
+     * Corrects a count of hints, because several nodes can keep a hint of the same key. Example: n2
+     * is down, and clients write five keys through n1 and n3. Each keeps five hints, but n2 lacks
+     * five keys. The table shows such repetitions for its rows. Beyond these, the count is limited
+     * to the keys of the fullest node if every node owns every key.
+     */
+    private static long withoutRepeatedKeys(long count, ClusterSnapshot cluster, NodeId node) {
+        long keys = count - cluster.copies().repeatedHintsFor(node);
+        if (cluster.config().nodes().size() > cluster.config().n()) {
+            return keys;
+        }
+        long allKeys =
+                cluster.nodes().stream()
+                        .map(NodeSnapshot::report)
+                        .mapToLong(report ->
+                                Math.max(report.store().keys(), report.hintsFor(node.value())))
+                        .max()
+                        .orElse(0);
+        return Math.min(keys, allKeys);
+    }
+
+    /** Whether the node may lack keys, although none is known. */
+    public boolean isUnknown() {
+        return accuracy == Accuracy.LOWER_BOUND && keys == 0;
+    }
+
     public String text() {
         String number = DisplayFormat.number(keys);
         return switch (accuracy) {
             case EXACT -> number;
             case ESTIMATE -> "about " + number;
-            case LOWER_BOUND -> keys == 0 ? "unknown" : "at least " + number;
+            case LOWER_BOUND -> isUnknown() ? "unknown" : "at least " + number;
         };
     }
 }

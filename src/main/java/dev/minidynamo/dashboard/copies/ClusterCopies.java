@@ -39,4 +39,15 @@ public record ClusterCopies(
                 .filter(holding -> holding.node().equals(node) && holding.lacksWrite())
                 .count();
     }
+
+    /** Returns the number of hints for a node in all rows, without the first one of each row. */
+    public long repeatedHintsFor(NodeId node) {
+        return rows.stream()
+                .flatMap(row ->
+                        row.holdings().stream()
+                                .flatMap(holding -> holding.hints().stream())
+                                .filter(hint -> hint.target().equals(node))
+                                .skip(1))
+                .count();
+    }
 }

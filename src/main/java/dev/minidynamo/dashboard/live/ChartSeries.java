@@ -12,6 +12,7 @@ import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +34,8 @@ public final class ChartSeries {
      * node in ms, which are null if there were no requests.
      *
      * @param lacking the keys that each node is known to lack; see {@link NodeLag}
-     * @param divergence their sum
+     * @param lackingUnknown the nodes that have 0 in {@code lacking} only because nothing is known
+     * @param divergence the sum of {@code lacking}
      * @param divergenceKnown whether this sum is exact
      */
     public record Sample(
@@ -44,6 +46,7 @@ public final class ChartSeries {
             @Nullable Double p99,
             Map<String, Long> hints,
             Map<String, Long> lacking,
+            List<String> lackingUnknown,
             long divergence,
             boolean divergenceKnown) {}
 
@@ -82,6 +85,7 @@ public final class ChartSeries {
         long p99 = 0;
         boolean known = true;
         Map<String, Long> lacking = new LinkedHashMap<>();
+        List<String> lackingUnknown = new ArrayList<>();
         Map<String, Long> hints = new LinkedHashMap<>();
         for (NodeSnapshot node : snapshot.nodes()) {
             String id = node.id();
@@ -89,6 +93,9 @@ public final class ChartSeries {
             hints.put(id, snapshot.hintsFor(id));
             NodeLag lag = snapshot.lagOf(node);
             lacking.put(id, lag.keys());
+            if (lag.isUnknown()) {
+                lackingUnknown.add(id);
+            }
             known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
                 previousReports.remove(
@@ -114,6 +121,7 @@ public final class ChartSeries {
                 ops > 0 ? (Double) (p99 / 1000.0) : null,
                 hints,
                 lacking,
+                lackingUnknown,
                 lacking.values().stream().mapToLong(Long::longValue).sum(),
                 known);
     }

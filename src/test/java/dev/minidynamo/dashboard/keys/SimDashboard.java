@@ -109,7 +109,9 @@ final class SimDashboard {
                             cells,
                             column.waiting(),
                             texts.get(id + ".divergence"),
-                            DisplayFormat.number(point.lacking().get(id))));
+                            point.lackingUnknown().contains(id)
+                                    ? "–"
+                                    : DisplayFormat.number(point.lacking().get(id))));
         }
         return new PageFrame(
                 texts.get("health.headline"),
