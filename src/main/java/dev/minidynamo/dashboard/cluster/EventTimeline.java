@@ -35,9 +35,14 @@ public final class EventTimeline {
     /** Combines the reports of one burst of work, but not those of a later one. */
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
+    /** The time within which all nodes notice the end of a split. */
+    private static final long SPLIT_END_MILLIS = 5_000;
+
     /**
      * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
      * it keeps its id, and its number or else {@code times} increases.
+     *
+     * @param node a name, "all", or several names such as "n1 and n2"; see {@link SplitEvents}
      */
     public record Event(
             long id,
@@ -57,6 +62,11 @@ public final class EventTimeline {
     private final Map<String, Reported> lastReported = new HashMap<>();
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private @Nullable ClusterSnapshot previous;
+
+    /** Is present from the start of a split until the running nodes have caught up after it. */
+    private @Nullable SplitEvents splitEvents;
+
+    private long lastSplitMillis;
     private long snapshotMillis;
     private boolean started;
 
@@ -86,15 +96,23 @@ public final class EventTimeline {
         }
     }
 
-    /** Adds an event about an action of a user, or counts it if the newest event is the same. */
+    /** Adds an event about an action that begins now. */
     public void add(String node, String category, String kind, String text) {
+        add(System.currentTimeMillis(), node, category, kind, text);
+    }
+
+    /**
+     * Adds an event about an action of a user, or counts it if the newest event is the same.
+     *
+     * @param orderedMillis the time before the action began, so that the event precedes its effects
+     */
+    public void add(long orderedMillis, String node, String category, String kind, String text) {
         change(() -> {
-            long now = System.currentTimeMillis();
             Event last = events.isEmpty() ? null : events.getLast();
             if (last != null && last.node.equals(node) && last.text.equals(text)) {
-                put(new Event(last.id, now, node, category, kind, text, last.times + 1));
+                put(new Event(last.id, orderedMillis, node, category, kind, text, last.times + 1));
             } else {
-                put(new Event(nextId++, now, node, category, kind, text, 1));
+                put(new Event(nextId++, orderedMillis, node, category, kind, text, 1));
             }
         });
     }
@@ -119,6 +137,7 @@ public final class EventTimeline {
     private void compareWithPrevious(ClusterSnapshot snapshot) {
         ClusterSnapshot before = Objects.requireNonNullElse(previous, snapshot);
         snapshotMillis = snapshot.atMillis();
+        followSplit(snapshot);
         for (NodeSnapshot node : snapshot.nodes()) {
             NodeHistory history =
                     histories.computeIfAbsent(
@@ -155,6 +174,30 @@ public final class EventTimeline {
         previous = snapshot;
     }
 
+    private void followSplit(ClusterSnapshot snapshot) {
+        if (isSplit(snapshot)) {
+            if (previous == null || !isSplit(previous)) {
+                splitEvents = new SplitEvents(snapshot.nodes().size());
+                lastReported.clear();
+            }
+            lastSplitMillis = snapshotMillis;
+        } else if (splitEvents != null
+                && snapshotMillis - lastSplitMillis >= SPLIT_END_MILLIS
+                && snapshot.running().noneMatch(this::isRecovering)) {
+            splitEvents = null;
+            lastReported.clear();
+        }
+    }
+
+    private static boolean isSplit(ClusterSnapshot snapshot) {
+        return NetworkSplit.of(snapshot).isPresent();
+    }
+
+    private boolean isRecovering(NodeSnapshot node) {
+        NodeHistory history = histories.get(node.id());
+        return history != null && history.isRecovering();
+    }
+
     private Stream<NodeEvent> newEventsOf(NodeSnapshot node) {
         long seen =
                 Optional.ofNullable(previous)
@@ -168,15 +211,21 @@ public final class EventTimeline {
         return node.report().events().stream().filter(event -> event.sequence() > seen);
     }
 
-    /** Lists an event at the time of the snapshot, and returns a way to correct its text. */
+    /**
+     * Lists an event at the time of the snapshot, and returns a way to correct its text, unless
+     * other nodes share the line.
+     */
     private Consumer<String> list(String node, String category, String kind, String text) {
         long id = nextId++;
         long atMillis = snapshotMillis;
         lastReported.remove(node);
-        put(new Event(id, atMillis, node, category, kind, text, 1));
+        putOrShare(new Event(id, atMillis, node, category, kind, text, 1));
         return corrected -> {
             if (events.stream()
-                    .anyMatch(event -> event.id == id && !event.text.equals(corrected))) {
+                    .anyMatch(event ->
+                            event.id == id
+                                    && event.node.equals(node)
+                                    && !event.text.equals(corrected))) {
                 put(new Event(id, atMillis, node, category, kind, corrected, 1));
             }
         };
@@ -203,7 +252,7 @@ public final class EventTimeline {
                         NodeEventText.phrase(reported, sum),
                         times);
         lastReported.put(node, new Reported(event, sum));
-        put(event);
+        putOrShare(event);
     }
 
     private static boolean isRepeated(Reported last, NodeEvent next) {
@@ -214,6 +263,10 @@ public final class EventTimeline {
 
     private static String withoutNumbers(String text) {
         return text.replaceAll("\\b[\\d.,]+\\b|s\\b", "");
+    }
+
+    private void putOrShare(Event event) {
+        put(splitEvents == null ? event : splitEvents.lineFor(event));
     }
 
     private void put(Event event) {

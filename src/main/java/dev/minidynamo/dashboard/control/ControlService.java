@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -58,7 +57,6 @@ public final class ControlService {
     private final ClusterPoller poller;
     private final EventTimeline timeline;
     private final LinkFaultSender linkFaults;
-    private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
             ProcessSupervisor supervisor,
@@ -72,7 +70,6 @@ public final class ControlService {
         this.poller = poller;
         this.timeline = timeline;
         this.linkFaults = new LinkFaultSender(supervisor, http);
-        poller.onSnapshot(this::reportEndOfHealing);
     }
 
     /** Whether this action would make the cluster refuse writes, even if only during a restart. */
@@ -220,13 +217,14 @@ public final class ControlService {
      */
     public String remove(String id, boolean dead) {
         NodeId member = requireMember(ControlForms.nodeId(id));
+        long orderedMillis = System.currentTimeMillis();
         sendRemoval("/admin/ring/nodes/" + member + (dead ? "?dead=true" : ""));
         poller.pollSoon();
         String text =
                 dead
                         ? "was removed for good; the others restore its copies"
                         : "hands over its data, then ends";
-        timeline.add(id, "membership", dead ? "removed" : "leaves", text);
+        timeline.add(orderedMillis, id, "membership", dead ? "removed" : "leaves", text);
         return dead
                 ? id + " was removed from the ring. The others restore its copies."
                 : id + " is leaving: it hands over its data, then ends.";
@@ -254,6 +252,7 @@ public final class ControlService {
 
     /** Cuts or slows a link for some time; returns a sentence about the result. */
     public String injectLinkFault(LinkFaultRequest fault) {
+        long orderedMillis = System.currentTimeMillis();
         linkFaults.put(fault);
         String description =
                 fault.drop()
@@ -263,6 +262,7 @@ public final class ControlService {
                                         fault.delayMillis(), fault.lossPercent(), fault.seconds());
         String kind = fault.drop() ? "link cut" : "link slow";
         timeline.add(
+                orderedMillis,
                 fault.a().value(),
                 "links",
                 kind,
@@ -287,6 +287,7 @@ public final class ControlService {
      */
     public String split() {
         ClusterSnapshot snapshot = poller.snapshot();
+        long orderedMillis = System.currentTimeMillis();
         snapshot.split().stream()
                 .filter(link ->
                         snapshot.runs(link.a())
@@ -298,7 +299,12 @@ public final class ControlService {
                         + " on one side, "
                         + describeSide(snapshot, Link::b)
                         + " on the other";
-        timeline.add("all", "links", "network split", "the network is split: " + description);
+        timeline.add(
+                orderedMillis,
+                "all",
+                "links",
+                "network split",
+                "the network is split: " + description);
         poller.pollSoon();
         return "The network is split: " + description + ".";
     }
@@ -308,19 +314,13 @@ public final class ControlService {
     }
 
     public String healAll() {
+        timeline.add("all", "process", "heal all", "faults are being healed");
         List<String> failures = endFaults();
-        healing.set(failures.isEmpty());
         poller.pollSoon();
         if (!failures.isEmpty()) {
             throw new ControlException(String.join(" ", failures));
         }
         return "Everything is being healed.";
-    }
-
-    private void reportEndOfHealing(ClusterSnapshot snapshot) {
-        if (snapshot.faults() == 0 && healing.compareAndSet(true, false)) {
-            timeline.add("all", "process", "heal all", "all faults have ended");
-        }
     }
 
     /**

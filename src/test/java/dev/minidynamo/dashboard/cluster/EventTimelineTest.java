@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What happened in the cluster, in one list. */
 class EventTimelineTest {
@@ -133,15 +135,63 @@ class EventTimelineTest {
     @Test
     void theOldestEventMakesRoom() {
         for (int i = 0; i <= EventTimeline.MAX_EVENTS; i++) {
-            timeline.add("n1", "other", "test", "event " + i);
+            timeline.add(NOW, "n1", "other", "test", "event " + i);
         }
         assertThat(texts()).hasSize(EventTimeline.MAX_EVENTS).startsWith("n1 event 1");
     }
 
     @Test
+    void anActionPrecedesTheEffectsThatWereSeenBeforeItEnded() {
+        timeline.addEventsOf(healthy(3));
+        timeline.addEventsOf(at(2, snapshot(NodeCondition.CUT_OFF, UP, UP)));
+        timeline.add(NOW + 1_000, "all", "links", "network split", "the network is split");
+        assertThat(texts()).endsWith("all the network is split", "n1 is cut off");
+    }
+
+    @Test
+    void nodesShareTheirLinesFromASplitUntilTheyHaveCaughtUp() {
+        ClusterSnapshot hinted =
+                withHints(withHints(healthy(4), "n1", "n3", "n4"), "n3", "n1", "n2");
+        ClusterSnapshot split = SampleSnapshots.cut(hinted, "n1-n3", "n1-n4", "n2-n3", "n2-n4");
+        timeline.addEventsOf(healthy(4));
+        timeline.addEventsOf(at(1, split));
+        timeline.addEventsOf(at(2, split));
+        timeline.add(NOW + 3_000, "all", "process", "heal all", "faults are being healed");
+        timeline.addEventsOf(at(4, hinted));
+        timeline.addEventsOf(at(5, withHints(healthy(4), "n1", "n3", "n4")));
+        assertThat(texts()).endsWith("n1 and n2 have caught up");
+
+        IntStream.range(6, 12).forEach(second -> timeline.addEventsOf(at(second, healthy(4))));
+        timeline.addEventsOf(at(12, withHints(healthy(4), "n1", "n2")));
+        assertThat(texts())
+                .containsSubsequence(
+                        "all 4 nodes are up",
+                        "all missed writes, which other nodes kept as hints",
+                        "all faults are being healed",
+                        "all have caught up",
+                        "n2 missed writes: n1 kept 3 hints for it")
+                .hasSizeLessThanOrEqualTo(7);
+    }
+
+    private static ClusterSnapshot at(int second, ClusterSnapshot cluster) {
+        return new ClusterSnapshot(
+                NOW + 1_000L * second, cluster.ring(), cluster.nodes(), cluster.links());
+    }
+
+    private static ClusterSnapshot withHints(
+            ClusterSnapshot cluster, String keeper, String... targets) {
+        List<?> hints =
+                Stream.of(targets)
+                        .map(target ->
+                                Map.of("target", target, "count", 3, "oldestAgeMillis", 9_000))
+                        .toList();
+        return told(cluster, keeper, Map.of("hints", Map.of("targets", hints)));
+    }
+
+    @Test
     void aRepeatedActionIsCounted() {
-        timeline.add("all", "process", "heal all", "all faults have ended");
-        timeline.add("all", "process", "heal all", "all faults have ended");
+        timeline.add(NOW, "all", "process", "heal all", "faults are being healed");
+        timeline.add(NOW, "all", "process", "heal all", "faults are being healed");
         assertThat(timeline.newestFirst()).map(EventTimeline.Event::times).containsExactly(2);
     }
 }

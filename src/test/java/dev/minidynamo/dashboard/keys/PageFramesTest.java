@@ -2,6 +2,8 @@ package dev.minidynamo.dashboard.keys;
 
 import static dev.minidynamo.simulation.story.StoryTerms.N1;
 import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.N4;
 import static dev.minidynamo.simulation.story.StoryTerms.bytes;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
@@ -24,6 +26,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +70,29 @@ class PageFramesTest {
         loseDisk();
         join(members);
         deleteKeys();
+    }
+
+    @Test
+    void aSplitOfFourNodesIsAFewLines() {
+        story = Story.ofNodes(4).start();
+        dashboard = new SimDashboard(story);
+        healthy = Set.of();
+        film("all", "nodes are up");
+
+        story.cut(List.of(N1, N2), List.of(N3, N4));
+        IntStream.range(0, 30).forEach(_ -> dashboard.nextFrame());
+        IntStream.range(0, 40).forEach(i -> story.tryPut(i % 4, key(i), w(2)));
+        IntStream.range(0, 30).forEach(_ -> dashboard.nextFrame());
+        story.healNetwork();
+        IntStream.range(0, 60).forEach(_ -> dashboard.nextFrame());
+
+        assertThat(dashboard.nextFrame().events().reversed())
+                .containsExactly(
+                        "all 4 nodes are up, and began without data",
+                        "all lost links to other nodes",
+                        "all missed writes, which other nodes kept as hints",
+                        "all regained links to other nodes",
+                        "all have caught up");
     }
 
     /** Builds a node that keeps all hints, and delivers them slowly enough to be filmed. */

@@ -134,7 +134,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
     @Test
     void theChartsTellTheirValuesUnderThePointer() {
         DashboardPage page = live();
-        Locator chart = page.find("[data-chart=hints]");
+        Locator chart = page.find("[data-chart=divergence]");
         chart.scrollIntoViewIfNeeded();
         Locator time = chart.locator(".u-legend .u-value").first();
         String last = time.textContent();
@@ -142,21 +142,21 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         page.page().mouse().move(plot.x + plot.width - 2, plot.y + 20);
         cluster.await("the legend follows", () -> !time.textContent().equals(last));
         assertThat(time.textContent()).matches("\\d\\d:\\d\\d:\\d\\d");
-        seen(chart.locator(".u-legend .u-value").nth(2)).hasText("0");
+        seen(chart.locator(".u-legend .u-value").nth(2)).hasText(Pattern.compile("^[\\d–]+$"));
     }
 
     @Test
-    void faultsAreSaidToBeEndedOnceTheyAre() {
+    void healingIsListedBeforeItsEffects() {
         DashboardPage page = live();
         cluster.kill("n3");
         page.isIn("n3", "down");
         page.find("#heal").click();
         page.isIn("n3", "up");
         // The list begins with the newest event, and also has those of earlier tests.
-        seen(page.find("#events li")
-                        .getByText(Pattern.compile("killed|starting|faults have ended"))
-                        .first())
-                .containsText("all faults have ended");
+        Locator events =
+                page.find("#events li").getByText(Pattern.compile("killed|healed|is back"));
+        seen(events.nth(0)).containsText("is back");
+        seen(events.nth(1)).hasText("faults are being healed");
     }
 
     @Test

@@ -58,7 +58,7 @@ class DashboardUseIT extends DashboardFixture {
         seen(page.find(".arcs")).hasCount(3);
         seen(page.find(".node[data-condition=up]")).hasCount(3);
         seen(page.find(".scenario-list li")).hasCount(9);
-        seen(page.find(".chart canvas")).hasCount(4);
+        seen(page.find(".chart canvas")).hasCount(3);
         seen(page.find("#events li").first()).isVisible();
 
         page.find(".legend [data-node=n2]").hover();
@@ -121,7 +121,7 @@ class DashboardUseIT extends DashboardFixture {
                 .contains(cluster.url("n1") + "/kv?key=by-page");
 
         page.succeed("delete", "by-page", "");
-        seen(page.result().locator(".headline")).containsText("Deleted on 2 replicas");
+        seen(page.result().locator(".headline")).containsText("Deleted. 2 of 3 replicas");
         assertThat(cluster.get("n2", "by-page")).isNull();
         page.lookUp("by-page");
         seen(page.find("#lookup-result").getByText("deleted").first()).isVisible();
@@ -259,10 +259,10 @@ class DashboardUseIT extends DashboardFixture {
         page.find("#timeline-pause").click();
         String before = first.textContent();
         post("/control/heal");
-        seen(live().find("#events li").first()).containsText("all faults have ended");
+        seen(live().find("#events li").first()).containsText("faults are being healed");
         assertThat(first.textContent()).isEqualTo(before);
         page.find("#timeline-pause").click();
-        seen(first).containsText("all faults have ended");
+        seen(first).containsText("faults are being healed");
     }
 
     @Test
@@ -287,7 +287,7 @@ class DashboardUseIT extends DashboardFixture {
         DashboardPage.hide(page.page(), false);
         cluster.put("n1", "after-the-gap", "value");
         DashboardPage other = live();
-        seen(other.find("#events li").first()).containsText("all faults have ended");
+        seen(other.find("#events li").first()).containsText("faults are being healed");
         String newest = other.find("#events li").first().textContent();
 
         seen(page.find("#stream-word")).hasText("live");
