@@ -114,9 +114,13 @@ final class RandomImportFile {
             }
         }
         String end = any(List.of("\n", "\r\n"));
+        // Without a header, a row of one cell is a record.
         String last =
                 sometimes(6)
-                        ? any(List.of("(" + rows + " rows)" + end, "999" + separator + "Sa"))
+                        ? any(
+                                List.of(
+                                        headerless ? "" : "(" + rows + " rows)" + end,
+                                        "999" + separator + "Sa"))
                         : "";
         hasAdditions |= !last.isEmpty();
         String table = String.join(end, lines) + end + last;
