@@ -15,6 +15,7 @@ import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.io.Content;
@@ -22,6 +23,7 @@ import org.eclipse.jetty.io.CyclicTimeout;
 import org.eclipse.jetty.proxy.ProxyHandler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
@@ -319,6 +321,7 @@ public final class KeyProxyHandler extends ProxyHandler {
      * because it would also count the time in which the client does not read.
      */
     private final class TimedResponseListener extends ProxyResponseListener {
+        private final Response toClient;
         private final long maxSilenceMillis;
         private final CyclicTimeout silence;
 
@@ -328,6 +331,7 @@ public final class KeyProxyHandler extends ProxyHandler {
                 Response response,
                 Callback callback) {
             super(attempt, toNode, response, callback);
+            this.toClient = response;
             this.maxSilenceMillis = attempt.maxSilenceMillis();
             this.silence =
                     new CyclicTimeout(getHttpClient().getScheduler()) {
@@ -353,6 +357,15 @@ public final class KeyProxyHandler extends ProxyHandler {
                         waitForNode();
                         demand.run();
                     });
+        }
+
+        /** A 304 stays without a Content-Length, which Jetty would add to a last write. */
+        @Override
+        public void onSuccess(org.eclipse.jetty.client.Response fromNode) {
+            toClient.write(
+                    /* last= */ fromNode.getStatus() != HttpStatus.NOT_MODIFIED_304,
+                    BufferUtil.EMPTY_BUFFER,
+                    this);
         }
 
         /** A node may refuse a value before it has read it. Then only the request has failed. */

@@ -33,15 +33,10 @@ class WaitingIT {
 
             // Longer than the silence after which the dashboard leaves a node.
             long began = System.nanoTime();
-            assertThat(
-                            cluster.send(
-                                            "GET",
-                                            url + "&timeout=1000&wait=4",
-                                            null,
-                                            "If-None-Match",
-                                            etag)
-                                    .statusCode())
-                    .isEqualTo(304);
+            HttpResponse<String> unchanged =
+                    cluster.send("GET", url + "&timeout=1000&wait=4", null, "If-None-Match", etag);
+            assertThat(unchanged.statusCode()).isEqualTo(304);
+            assertThat(unchanged.headers().firstValue("Content-Length")).isEmpty();
             assertThat(Duration.ofNanos(System.nanoTime() - began))
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(3));
 
