@@ -5,6 +5,7 @@ import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.api.LocalCopiesReport.Hint;
 import dev.minidynamo.api.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
 
@@ -103,8 +104,8 @@ public record LatestNodeCopiesReport(
     }
 
     /**
-     * Returns when the node last changed its copy or a hint of a key; 0 if it has neither. If the
-     * node does not remember the change, as after a restart, this is the time of the version.
+     * Returns when a client last changed the node's copy or a hint of a key; 0 if it has neither.
+     * After a repair, or if the node does not remember the change, this is the time of the version.
      */
     long changedMillis(KeyState state) {
         long written =
@@ -116,7 +117,10 @@ public record LatestNodeCopiesReport(
                         .orElse(0);
         // If the nodes' clocks are ahead of this one, an old key must not keep new ones out.
         return changes(state).stream()
-                .mapToLong(this::timeOf)
+                .mapToLong(change ->
+                        change.cause() == Cause.CLIENT
+                                ? timeOf(change)
+                                : Math.min(written, timeOf(change)))
                 .max()
                 .orElse(Math.min(written, firstMillis));
     }

@@ -51,6 +51,15 @@ public final class SampleCopies {
         return this;
     }
 
+    /**
+     * Gives a node a copy that a client wrote some time ago, and that a repair has just brought.
+     */
+    public SampleCopies repaired(String key, String value, long ageMillis, String node) {
+        Change change = new Change(++changes, Cause.ANTI_ENTROPY, WRITER, 0);
+        put(node, new KeyState(state(node, key).key(), cell(value, ageMillis), change, List.of()));
+        return this;
+    }
+
     public SampleCopies hint(
             String key, String value, long ageMillis, String keeper, String target) {
         KeyState state = state(keeper, key);
