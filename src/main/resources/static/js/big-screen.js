@@ -4,8 +4,7 @@ import { startConsole } from "./console.js";
 import { startForms } from "./forms.js";
 import { keyName } from "./key-names.js";
 import { pressForNode, showHelp } from "./keyboard.js";
-import { renew } from "./part.js";
-import { follow } from "./stream.js";
+import { follow, followInstead } from "./stream.js";
 import { startTheme } from "./theme.js";
 
 /** The factors by which the letters of a box may shrink, so that long values stay whole. */
@@ -17,36 +16,29 @@ const MIN_ANSWERS = 3;
 /** The buttons and links that keys press, by their ids. */
 const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme" };
 
-let loading = false;
-let outdated = false;
-
 startTheme();
 startForms();
 startConsole();
 on("acted", followLastRequest);
-for (const news of ["snapshot", "delta", "acted"]) on(news, refresh);
+for (const news of ["snapshot", "delta"]) on(news, adjust);
 document.addEventListener("keydown", press);
 addEventListener("resize", fitAll);
 document.fonts.ready.then(fitAll);
-follow(() => renew("parts/big-screen", "console-node", "console-mode", "actions"));
+follow(screenQuery());
 
-/** Fetches the changing parts, one request at a time. */
-async function refresh() {
-  outdated = true;
-  if (loading) return;
-  loading = true;
-  try {
-    while (outdated) {
-      outdated = false;
-      await renew(`parts/big-screen${location.search}`, "headline", "nodes", "answers");
-      fitAll();
-      announce();
-    }
-  } catch {
-    // The stream reports that the dashboard is gone.
-  } finally {
-    loading = false;
-  }
+/** Returns the query for the fragments of this page. They keep the node that the console has now. */
+function screenQuery() {
+  const query = new URLSearchParams(location.search);
+  query.set("page", "big-screen");
+  query.set("node", document.getElementById("console-node").value);
+  return query.toString();
+}
+
+/** @param {{ fragments?: object }} message */
+function adjust({ fragments }) {
+  if (!["headline", "nodes", "answers"].some((id) => id in (fragments ?? {}))) return;
+  fitAll();
+  announce();
 }
 
 /**
@@ -55,6 +47,7 @@ async function refresh() {
  */
 function followLastRequest(form) {
   if (form.id === "console-form") history.replaceState(null, "", location.pathname);
+  if (form.matches("#console-form, .merge")) followInstead(screenQuery()); // the answer does not wait for the next sample
 }
 
 /** Tells screen readers the newest answer. */

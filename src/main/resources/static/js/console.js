@@ -1,13 +1,15 @@
 // Keeps the console of a page from asking a node that has stopped, from showing the answer for another key, and from
 // changing a key that the user has not typed without a question.
-import { value } from "./bind.js";
 import { on } from "./bus.js";
 import { fetchPart } from "./part.js";
 
 const STOPPED = ["down", "paused", "unknown"];
 
+/** @type {string[]} */
+let stoppedBefore = [];
+
 export function startConsole() {
-  for (const news of ["snapshot", "delta"]) on(news, ({ values }) => leaveStoppedNode(values));
+  for (const news of ["snapshot", "delta"]) on(news, leaveStoppedNode);
   document.getElementById("console-key").addEventListener("input", () => {
     document.getElementById("console-filled").value = "";
     dropOtherAnswer();
@@ -42,15 +44,14 @@ export async function confirmFilledKey(body) {
   return dialog.returnValue === "yes";
 }
 
-/**
- * Chooses another node when the chosen one stops. A visitor can still choose a node that has stopped.
- * @param {Record<string, string>} changes
- */
-function leaveStoppedNode(changes) {
+/** Chooses another node when the chosen one stops. A visitor can still choose a node that has stopped. */
+function leaveStoppedNode() {
   const select = document.getElementById("console-node");
-  if (!STOPPED.includes(changes[`${select.value}.condition`])) return;
-  const running = [...select.options].find((option) => !STOPPED.includes(value(`${option.value}.condition`)));
-  if (running) select.value = running.value;
+  const nodes = [...select.options].map((option) => option.value);
+  const stopped = nodes.filter((node) => STOPPED.includes(document.getElementById(`node-${node}`)?.dataset.condition));
+  const running = nodes.find((node) => !stopped.includes(node));
+  if (running && stopped.includes(select.value) && !stoppedBefore.includes(select.value)) select.value = running;
+  stoppedBefore = stopped;
 }
 
 /** Removes the answer below the console unless it is about the key in the field. */

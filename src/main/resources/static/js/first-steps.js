@@ -1,5 +1,4 @@
 // Ticks off the first steps of a new visitor, and shows all controls to those who want them.
-import { value } from "./bind.js";
 import { on } from "./bus.js";
 import { keep, recall } from "./storage.js";
 
@@ -31,7 +30,7 @@ function rememberEverything() {
 // A step counts however it was done: by its button, a key, or a signal from a terminal.
 function follow(steps) {
   const conditions = [...document.querySelectorAll(".node")].map((card) => card.dataset.condition);
-  if (value("traffic.on") === "true") finish("traffic");
+  if (document.getElementById("traffic").ariaChecked === "true") finish("traffic");
   const killed = document.querySelector('.node[data-condition="down"]')?.dataset.node;
   if (killed && !done.has("kill")) keep("first-killed", killed);
   if (killed) finish("kill");

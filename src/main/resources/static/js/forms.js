@@ -1,8 +1,8 @@
 // Sends forms without leaving the page. data-act: a control; data-part: fetches a part of the page into place.
-import { informed, value } from "./bind.js";
 import { tell } from "./bus.js";
 import { confirmFilledKey } from "./console.js";
 import { fetchPart, PATIENCE } from "./part.js";
+import { informed } from "./stream.js";
 import { toast } from "./toast.js";
 
 const busy = new WeakSet();
@@ -35,7 +35,7 @@ function storeByEnter(event) {
 async function send(event, form, how) {
   const button = event.submitter ?? form.querySelector("button");
   const confirm = button.dataset.confirm ?? form.dataset.confirm;
-  if (confirm && !informed()) return; // the browser sends it, and the dashboard asks where it must
+  if (confirm && !informed) return; // the browser sends it, and the dashboard asks where it must
   event.preventDefault();
   if (busy.has(form)) return;
   const body = new URLSearchParams(new FormData(form, event.submitter));
@@ -54,9 +54,11 @@ async function send(event, form, how) {
   }
 }
 
-// The name of the value that tells, with {a} for what the form says in its field "a".
-function stopsWrites(name, body) {
-  return name && value(name.replace(/\{(\w+)\}/g, (_, field) => body.get(field)));
+// data-confirm is "true" or "false", or says that the answer depends on the link that the form names.
+function stopsWrites(confirm, body) {
+  if (confirm !== "by-link") return confirm === "true";
+  const names = [`${body.get("a")} ${body.get("b")}`, `${body.get("b")} ${body.get("a")}`];
+  return [...document.querySelectorAll("[data-stops-writes=true]")].some((link) => names.includes(link.dataset.between));
 }
 
 function confirmed(button) {

@@ -1,5 +1,4 @@
 // The guide on the page Keys works without this file. It ticks off the steps, and begins again when a node is killed after the last one.
-import { value } from "./bind.js";
 import { on } from "./bus.js";
 import { keep, recall } from "./storage.js";
 
@@ -12,25 +11,26 @@ let done = Number(recall("guide-steps"));
 
 if (guide) {
   guide.addEventListener("submit", () => keep("guide-job", guide.elements.start.value));
-  for (const news of ["snapshot", "delta"]) on(news, () => follow(document));
-  on("fetched", follow);
+  for (const news of ["snapshot", "delta"]) on(news, follow);
 }
 
-/** @param {Document} page has the latest list */
-function follow(page) {
+/** @type {(node: string) => HTMLElement | null} */
+const headOf = (node) => document.getElementById(`node-${node}`);
+
+function follow() {
   const nodes = [...document.querySelectorAll(".node")].map((column) => column.dataset.node);
-  const killed = nodes.find((id) => value(`${id}.condition`) === "down");
-  const allUp = nodes.every((id) => value(`${id}.word`) === "up") && value("health.level") === "ok";
+  const killed = nodes.find((id) => headOf(id).dataset.condition === "down");
+  const allUp = nodes.every((id) => headOf(id).querySelector(".state b").textContent === "up") && document.querySelector(".health").dataset.level === "ok";
   if (killed && done % STEPS.length === 0) {
     done = 1;
     keep("guide-job", null);
-  } else if (done === 1 && page.getElementById(`job-${recall("guide-job")}`)?.dataset.good === "true") {
+  } else if (done === 1 && document.getElementById(`job-${recall("guide-job")}`)?.dataset.good === "true") {
     done = 2;
   } else if (allUp) {
     done = done < 2 ? 0 : STEPS.length;
   }
   keep("guide-steps", String(done));
-  if (killed && value(`${recall("guide-node")}.condition`) !== "down") keep("guide-node", killed);
+  if (killed && headOf(recall("guide-node"))?.dataset.condition !== "down") keep("guide-node", killed);
   guide.querySelector("[data-killed]").textContent = (done > 0 && (recall("guide-node") ?? killed)) || nodes[1];
   guide.dataset.next = STEPS[done] ?? "";
   guide.querySelectorAll("li").forEach((step, i) => step.toggleAttribute("data-done", i < done));

@@ -7,31 +7,25 @@ import { startTheme } from "./theme.js";
 
 const RENEW_JOB_EVERY_MILLIS = 400;
 
-/** The heads of the columns are not among these, because the event stream updates them. */
-const LIST_PARTS = ["list-header", "jobs", "list-summary", "list-rows", "list-room", "list-below"];
-
 /** No node can take a larger value. The dashboard would refuse the whole form, with the user's text. */
 const MAX_FILE_BYTES = 7 * 2 ** 20;
 
-const { list, renew: copies, seen } = document.body.dataset;
+const { list, seen } = document.body.dataset;
 
 startTheme();
 startForms();
 localMoments(document);
 on("fetched", localMoments);
-on("fetched", (page) => page.querySelectorAll("[data-keyed]").forEach(alignChildren));
 on("acted", (form) => form.closest(".job") && removeResult(form.closest(".job")));
-if (list) keepUpToDate(list, LIST_PARTS);
-if (document.querySelector("#key-copies")) keepUpToDate(seen ? `${copies}&${seen}` : copies, ["key-copies"]);
 followJob();
-follow(() => list && renew(list, "list-head", ...LIST_PARTS), { reloads: false }); // a reload would lose the editor's text
+follow(list ? `${list.slice(1)}&page=keys&list=true&${seen ?? ""}` : "page=keys", { reloads: false }); // a reload would lose the editor's text
 showOpenRow();
 const editor = document.querySelector("form#editor");
 if (editor) guard(editor);
 
 /**
  * Replaces each time in UTC by the browser's own.
- * @param {Document} page
+ * @param {ParentNode} page
  */
 function localMoments(page) {
   for (const time of page.querySelectorAll("time[data-moment]")) {
@@ -39,38 +33,6 @@ function localMoments(page) {
     const date = "date" in time.dataset ? `${new Date(millis).toLocaleDateString("sv")} ` : "";
     time.textContent = date + clock(millis);
   }
-}
-
-/**
- * Renews parts after each sample of the event stream, which a hidden page does not get. The dashboard decides when the nodes count.
- * @param {string} address
- * @param {string[]} places
- */
-function keepUpToDate(address, places) {
-  let loading = false;
-  let outdated = false;
-  const refresh = async () => {
-    outdated = loading;
-    if (loading) return;
-    loading = true;
-    await renew(address, ...places).catch(() => {}); // the stream reports that the dashboard is gone
-    loading = false;
-    if (outdated) refresh();
-  };
-  for (const news of ["snapshot", "sampled"]) on(news, refresh);
-}
-
-/**
- * Adds and removes children of the shown element by their ids. Each other child then stays the same element, and keeps the focus.
- * @param {HTMLElement} wanted
- */
-function alignChildren(wanted) {
-  const shown = document.getElementById(wanted.id);
-  if (!shown) return;
-  const children = [...wanted.children];
-  wanted.replaceChildren(...children);
-  for (const old of [...shown.childNodes]) if (!children.some(({ id }) => id === old.id)) old.remove();
-  children.forEach((child, i) => shown.children[i]?.id !== child.id && shown.insertBefore(child.cloneNode(true), shown.children[i] ?? null));
 }
 
 /** @param {HTMLElement} result */

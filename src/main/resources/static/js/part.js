@@ -1,5 +1,6 @@
 // Fetches parts of the page that the server has rendered, and puts into place what is new of them.
 import { tell } from "./bus.js";
+import { merge, mergeChildren, parseBeside } from "./merge.js";
 import { toast } from "./toast.js";
 
 export const PATIENCE = 30_000;
@@ -24,7 +25,7 @@ export async function fetchPart(url, place, options = {}) {
   template.innerHTML = text;
   localTimes(template.content);
   const element = document.getElementById(place);
-  change(element, template.content);
+  mergeChildren(element, template.content);
   tell("part", place);
 }
 
@@ -35,33 +36,19 @@ export async function renew(url, ...places) {
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   tell("fetched", page);
   for (const place of places) {
-    if (page.getElementById(place)) change(document.getElementById(place), page.getElementById(place));
+    if (page.getElementById(place)) mergeChildren(document.getElementById(place), page.getElementById(place));
   }
 }
 
-// What is the same stays as it is, with its focus, its selection, and the pointer over it.
-function change(parent, wanted) {
-  const now = [...parent.childNodes];
-  const next = [...wanted.childNodes];
-  next.forEach((node, i) => {
-    const old = now[i];
-    if (!old) parent.append(node);
-    else if (old.nodeName !== node.nodeName || old.id !== node.id) old.replaceWith(node);
-    else if (node.nodeType !== Node.ELEMENT_NODE) old.data !== node.data && (old.data = node.data);
-    else {
-      changeAttributes(old, node);
-      change(old, node);
-    }
-  });
-  now.slice(next.length).forEach((node) => node.remove());
-}
-
-function changeAttributes(old, node) {
-  for (const { name, value } of node.attributes) {
-    if (old.getAttribute(name) !== value) old.setAttribute(name, value);
-  }
-  for (const { name } of [...old.attributes]) {
-    if (!node.hasAttribute(name) && name !== "open") old.removeAttribute(name);
+// Shows the fragments of one sample, in one step.
+export function showFragments(fragments) {
+  for (const [id, html] of Object.entries(fragments ?? {})) {
+    const shown = document.getElementById(id);
+    const wanted = shown && parseBeside(shown, html);
+    if (!wanted?.firstElementChild) continue;
+    localTimes(wanted);
+    tell("fetched", wanted);
+    merge(shown, wanted.firstElementChild);
   }
 }
 

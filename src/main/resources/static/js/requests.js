@@ -28,7 +28,7 @@ let busy = false;
 export function startRequests() {
   seen = new Set(deliveries().map(({ id }) => id));
   on("delta", ({ sample }) => sample && (busy = sample.ops > MAX_REQUESTS_PER_SECOND));
-  on("copies", showWrites);
+  for (const news of ["snapshot", "delta"]) on(news, showWrites);
   on("part", (place) => place === "console-result" && showRead());
 }
 

@@ -1,9 +1,7 @@
 // One event stream per tab that is seen, since a browser opens only six connections to one host for all of its tabs.
 // Reconnects with growing waits; polls while that fails, or while a proxy holds the stream back; says how fresh the page is.
-import { apply, applyAll, value } from "./bind.js";
 import { tell } from "./bus.js";
-import { dropWaiting, withNextSample, withTable } from "./moment.js";
-import { clock, renew } from "./part.js";
+import { clock, showFragments } from "./part.js";
 
 const STALE_AFTER = 8_000;
 const QUIET_AFTER = 4_000; // the dashboard sends something every second
@@ -20,13 +18,23 @@ let lastStreamed = Date.now();
 let polling;
 let retry;
 let state = "static";
-let changing = false;
-let renewMembers;
+let query;
 let mayReload;
+let events = []; // they are shown with the next sample
 
-// "whenMembersChange" renews the parts of the page that name the nodes. With "reloads" false, the page never reloads instead.
-export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "console-mode", "links", "actions"), { reloads = true } = {}) {
-  renewMembers = whenMembersChange;
+// Whether the page has heard from the cluster since it was loaded.
+export let informed = false;
+
+// Asks for the fragments of this query at once, and from then on.
+export function followInstead(other) {
+  query = other;
+  if (polling) poll();
+  if (!document.hidden) connect();
+}
+
+// The query names the page and what it shows. With "reloads" false, the page never reloads.
+export function follow(first, { reloads = true } = {}) {
+  query = first;
   mayReload = reloads;
   document.getElementById("stream").hidden = false;
   show("connecting");
@@ -47,47 +55,40 @@ function connect() {
   clearTimeout(retry);
   source?.close();
   lastStreamed = Date.now();
-  source = new EventSource("events");
+  source = new EventSource(`events?${query}`);
   receive("snapshot", (all) => {
     failures = 0;
     take(all);
   });
-  receive("delta", (delta) => withTable(() => takeDelta(delta), delta.sample?.t));
-  receive("timeline", (event) => withNextSample(() => tell("timeline", event)));
+  receive("delta", takeDelta);
+  receive("timeline", (event) => events.push(event));
   receive("changed", (change) => tell("changed", change));
   source.onerror = lost;
 }
 
 function takeDelta(delta) {
-  apply(delta.values);
+  showFragments(delta.fragments);
+  if (delta.sample) for (const event of events.splice(0)) tell("timeline", event);
   tell("delta", delta);
-  if (value("page") !== document.body.dataset.page) changeMembers();
+  noteMembers(delta.values.page);
 }
 
 // A dashboard that was started with another nodes.json has another page.
 function take(all) {
-  dropWaiting();
-  apply(all.values);
-  const restarted = all.values.started !== document.body.dataset.started;
+  informed = true;
+  events = [];
+  showFragments(all.fragments);
+  const { page, started } = document.body.dataset;
   document.body.dataset.started = all.values.started;
-  if (all.values.page !== document.body.dataset.page) mayReload && restarted ? location.reload() : changeMembers();
+  if (mayReload && all.values.started !== started && all.values.page !== page) location.reload();
   tell("snapshot", all);
+  noteMembers(all.values.page);
 }
 
-// Nodes came or went, which changes the ring, the table, and where nodes can be chosen.
-async function changeMembers() {
-  if (changing) return;
-  changing = true;
-  const page = value("page");
-  try {
-    await renewMembers();
-    document.body.dataset.page = page;
-    applyAll();
-    tell("members");
-  } catch {
-    // The next delta, within a second or two, tries again.
-  }
-  changing = false;
+function noteMembers(page) {
+  if (!page || page === document.body.dataset.page) return;
+  document.body.dataset.page = page;
+  tell("members");
 }
 
 function receive(name, handle) {
@@ -117,10 +118,12 @@ function startPolling() {
 }
 
 async function poll() {
+  const asked = query;
   try {
-    const answer = await fetch("events/state", { signal: AbortSignal.timeout(POLL_EVERY) });
+    const answer = await fetch(`events/state?${query}`, { signal: AbortSignal.timeout(POLL_EVERY) });
     if (!answer.ok) return;
     const all = await answer.json();
+    if (asked !== query) return;
     lastHeard = Date.now();
     show("polling");
     take(all);

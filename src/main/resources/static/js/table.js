@@ -1,12 +1,14 @@
-// Keeps the table of copies and the key on the ring up to date, and lets the visitor choose that key.
-import { on, tell } from "./bus.js";
+// Lets the visitor choose the key that the ring shows.
+import { on } from "./bus.js";
 import { dropOtherAnswer } from "./console.js";
-import { fetchPart, renew } from "./part.js";
+import { fetchPart } from "./part.js";
+import { followInstead } from "./stream.js";
 
 /** The query that names the chosen key; empty while the dashboard chooses one. */
 let chosen = "";
-let loading = false;
-let outdated = false;
+
+/** The query for the fragments of this page. */
+export const liveQuery = () => `page=live&${chosen}`;
 
 export function startTable() {
   const { key, encoded } = document.getElementById("nodes").dataset;
@@ -16,7 +18,6 @@ export function startTable() {
   const leadOn = () => location.hash === "#hall" && location.replace(`big-screen?${chosen}`); // its address in earlier releases
   addEventListener("hashchange", leadOn);
   leadOn();
-  for (const news of ["snapshot", "sampled", "members"]) on(news, refresh);
   on("part", (place) => place === "hints-result" && showHints());
   document.addEventListener("click", chooseByLink);
   document.getElementById("console").addEventListener("submit", chooseByConsole);
@@ -25,31 +26,14 @@ export function startTable() {
 /** @type {(key: string, keyEncoded: string) => string} */
 const query = (key, keyEncoded) => new URLSearchParams({ key, keyEncoded }).toString();
 
-/** Fetches the parts, one request at a time. */
-async function refresh() {
-  outdated = true;
-  if (loading) return;
-  loading = true;
-  try {
-    while (outdated) {
-      outdated = false;
-      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key", "walk", "lookup-offer");
-      tell("copies");
-    }
-  } catch {
-    // The stream tells that the dashboard is gone.
-  } finally {
-    loading = false;
-  }
-}
-
 /**
  * @param {string} key
  * @param {string} encoded its bytes, percent-encoded
  */
 function choose(key, encoded) {
+  const before = chosen;
   chosen = query(key, encoded);
-  refresh();
+  if (chosen !== before) followInstead(liveQuery());
   fetchPart(`lookup?${chosen}`, "lookup-result").catch(() => {});
 }
 

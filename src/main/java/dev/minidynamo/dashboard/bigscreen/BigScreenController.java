@@ -2,14 +2,17 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.ConsoleChoices;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.dashboard.live.Fragment;
+import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.HealthView;
+import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
@@ -22,9 +25,14 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.view.RedirectView;
 
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,8 +44,11 @@ public class BigScreenController {
 
     private static final Set<String> OPERATIONS = Set.of("get", "put", "delete");
 
+    private static final DisplayFormat WORDS = new DisplayFormat();
+
     private final ClusterPoller poller;
     private final EventStreamHub hub;
+    private final FragmentRenderer renderer;
     private final ConsoleService console;
     private final ConsoleHistory history;
     private final Settings settings;
@@ -45,11 +56,13 @@ public class BigScreenController {
     BigScreenController(
             ClusterPoller poller,
             EventStreamHub hub,
+            FragmentRenderer renderer,
             ConsoleService console,
             ConsoleHistory history,
             Settings settings) {
         this.poller = poller;
         this.hub = hub;
+        this.renderer = renderer;
         this.console = console;
         this.history = history;
         this.settings = settings;
@@ -64,20 +77,70 @@ public class BigScreenController {
         return update(form, model);
     }
 
-    /** Returns the page without waiting for the nodes. Its script takes the changing parts. */
+    /** Returns the page without waiting for the nodes. */
     @GetMapping("/parts/" + PAGE)
-    String update(ConsoleFields form, Model model) {
-        EventStreamHub.Moment moment = hub.moment();
-        ClusterSnapshot snapshot = moment.snapshot();
-        model.addAttribute("screen", BigScreen.of(snapshot, follow(form), history))
-                .addAttribute("form", form.request(snapshot))
-                .addAttribute("words", new DisplayFormat())
-                .addAttribute("now", System.currentTimeMillis())
-                .addAllAttributes(moment.state())
-                .addAttribute("config", snapshot.config())
-                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addAttribute("readOnly", settings.readOnly());
+    String update(ConsoleFields fields, Model model) {
+        Moment moment = hub.moment();
+        ConsoleForm form = fields.request(moment.snapshot());
+        model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields)))
+                .addAttribute("moment", moment)
+                .addAttribute("form", form)
+                .addAttribute(
+                        "choices", ConsoleChoices.of(moment.snapshot(), form.node(), form.mode()))
+                .addAttribute("config", moment.snapshot().config());
         return PAGE;
+    }
+
+    @GetMapping(path = "/events", params = "page=" + PAGE)
+    SseEmitter stream(ConsoleFields fields) {
+        return hub.connect(view(fields));
+    }
+
+    @GetMapping(path = "/events/state", params = "page=" + PAGE)
+    @ResponseBody
+    JsonNode poll(ConsoleFields fields) {
+        return hub.state(view(fields));
+    }
+
+    private EventStreamHub.PageView view(ConsoleFields fields) {
+        follow(fields); // refuses an invalid key before the stream begins
+        return moment -> renderer.render(fragments(moment, fields));
+    }
+
+    private List<Fragment> fragments(Moment moment, ConsoleFields fields) {
+        BigScreen screen = BigScreen.of(moment.snapshot(), follow(fields), history);
+        HealthView health = moment.cluster().health();
+        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
+        boolean readOnly = settings.readOnly();
+        boolean countsDown =
+                screen.answers().stream().anyMatch(answer -> answer.kept().expiresAtMillis() > 0);
+        long now = countsDown ? System.currentTimeMillis() : 0;
+        return List.of(
+                new Fragment(PAGE, "headline", Map.of("screen", screen, "health", health)),
+                new Fragment(PAGE, "announcement", Map.of("health", health)),
+                new Fragment(
+                        PAGE,
+                        "nodes",
+                        Map.of(
+                                "screen",
+                                screen,
+                                "sides",
+                                ScreenNode.sides(screen, moment.cluster()),
+                                "readOnly",
+                                readOnly)),
+                new Fragment(PAGE, "answers", Map.of("screen", screen, "words", WORDS, "now", now)),
+                new Fragment(PAGE, "console-node", Map.of("choices", choices)),
+                new Fragment(PAGE, "console-mode", Map.of("choices", choices)),
+                new Fragment(
+                        PAGE,
+                        "actions",
+                        Map.of(
+                                "health",
+                                health,
+                                "traffic",
+                                moment.traffic(),
+                                "readOnly",
+                                readOnly)));
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */

@@ -13,21 +13,26 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
-import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Sends updates to every open page: first the whole state, then only changes.
+ * Sends updates to every open page: first the whole state, then only changes. The fragments of a
+ * page that a sample has changed are part of the sample's message, so the page shows them in one
+ * step.
  *
  * <p>Each page has a bounded queue and its own thread, so that a slow page does not delay others.
  * If a page falls behind, its queue is replaced by the whole state. The page stays connected, so it
@@ -35,6 +40,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 @RestController
 public final class EventStreamHub {
+
+    /** Returns the HTML of a page's fragments by their ids. It may block. */
+    public interface PageView {
+        Map<String, String> fragmentsAt(Moment moment);
+    }
+
+    /** An event of the stream; {@code moment} is set if it changes what pages show. */
+    private record Message(String name, Object body, @Nullable Moment moment) {}
 
     /** Each open page holds a connection and a queue. */
     static final int MAX_PAGES = 100;
@@ -48,10 +61,10 @@ public final class EventStreamHub {
     private final Map<String, String> actionsInProgress = new TreeMap<>();
     private final Map<String, Long> partVersions = new TreeMap<>();
     private final List<Page> pages = new CopyOnWriteArrayList<>();
-    private ClusterSnapshot shown;
+    private final KeyTotal keyTotal = new KeyTotal();
+    private Moment moment;
     private Map<String, String> values;
 
-    /** Pages compare this time with the one they know, to detect a restart of the dashboard. */
     private final long startedMillis = System.currentTimeMillis();
 
     /**
@@ -64,22 +77,22 @@ public final class EventStreamHub {
 
         this.timeline = timeline;
         this.traffic = traffic;
-        this.shown = poller.snapshot();
-        this.values = valuesOf(shown);
+        this.moment = momentOf(poller.snapshot());
+        this.values = moment.values();
         poller.onSnapshot(this::onSnapshot);
-        timeline.onEvent(event -> publish("timeline", event));
+        timeline.onEvent(event -> publish(new Message("timeline", event, null)));
     }
 
     /** Shows the action in progress on a node; an empty text removes it. */
     public synchronized void showAction(String node, String text) {
         actionsInProgress.put(node, text);
-        refresh(shown, null);
+        refresh(moment.snapshot(), null);
     }
 
     /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */
     public synchronized void reloadPart(String part) {
         partVersions.put(part, ++lastVersion);
-        publish("changed", Map.of("part", part, "version", lastVersion));
+        publish(new Message("changed", Map.of("part", part, "version", lastVersion), null));
     }
 
     private synchronized void onSnapshot(ClusterSnapshot snapshot) {
@@ -87,20 +100,23 @@ public final class EventStreamHub {
         refresh(snapshot, charts.add(snapshot));
     }
 
-    private Map<String, String> valuesOf(ClusterSnapshot snapshot) {
-        Map<String, String> all = LivePageTexts.of(snapshot, actionsInProgress);
-        all.putAll(traffic.values());
-        all.put("started", Long.toString(startedMillis));
-        boolean empty = snapshot.keys() <= traffic.keyCount();
-        all.put("store.empty", empty ? "true" : "");
-        return all;
+    private Moment momentOf(ClusterSnapshot snapshot) {
+        return new Moment(
+                snapshot,
+                ClusterView.of(snapshot, actionsInProgress),
+                traffic.view(),
+                timeline.newestFirst(),
+                keyTotal.after(snapshot),
+                snapshot.keys() <= traffic.keyCount(),
+                startedMillis);
     }
 
     private void refresh(ClusterSnapshot snapshot, ChartSeries.@Nullable Sample sample) {
-        Map<String, String> current = valuesOf(snapshot);
+        moment = momentOf(snapshot);
+        Map<String, String> current = moment.values();
         Map<String, String> changes = new TreeMap<>(current);
         changes.entrySet().removeAll(values.entrySet());
-        shown = snapshot;
+
         values = current;
         Map<String, Object> delta = new LinkedHashMap<>();
         delta.put("values", changes);
@@ -108,13 +124,10 @@ public final class EventStreamHub {
             delta.put("sample", sample);
             delta.put("marks", charts.marks());
         }
-        publish("delta", delta);
+        publish(new Message("delta", delta, moment));
     }
 
-    /**
-     * Returns the whole state, for new pages, and for pages that poll because their event stream
-     * does not work.
-     */
+    /** Returns the whole state, without fragments. */
     @GetMapping("/events/state")
     public synchronized Map<String, Object> state() {
         return Map.of(
@@ -125,29 +138,47 @@ public final class EventStreamHub {
                 "parts", new TreeMap<>(partVersions));
     }
 
-    /** A snapshot, and the {@link #state} that was made from it. */
-    public record Moment(ClusterSnapshot snapshot, Map<String, Object> state) {}
-
-    /** Returns what the open pages show now. A page must render all its parts from one moment. */
-    public synchronized Moment moment() {
-        return new Moment(shown, state());
+    /** Returns the whole state with all fragments, for a page whose event stream does not work. */
+    public JsonNode state(PageView view) {
+        Message all = wholeState();
+        return withFragments(all.body, view.fragmentsAt(Objects.requireNonNull(all.moment)));
     }
 
-    private synchronized void publish(String name, Object body) {
-        if (!pages.isEmpty()) {
-            String data = JsonMapper.shared().writeValueAsString(body);
-            pages.forEach(page -> page.tell(name, data));
-        }
+    private synchronized Message wholeState() {
+        return new Message("snapshot", state(), moment);
+    }
+
+    private static JsonNode withFragments(Object body, Map<String, String> fragments) {
+        ObjectNode json = JsonMapper.shared().valueToTree(body);
+        fragments.forEach(json.putObject("fragments")::put);
+        return json;
+    }
+
+    public synchronized Moment moment() {
+        return moment;
+    }
+
+    public List<ChartSeries.Sample> samples() {
+        return charts.samples();
+    }
+
+    private synchronized void publish(Message message) {
+        pages.forEach(page -> page.tell(message));
     }
 
     @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    public synchronized SseEmitter connect() {
+    SseEmitter connect() {
+        return connect(null);
+    }
+
+    /** Opens a stream; without a view, its messages have no fragments. */
+    public synchronized SseEmitter connect(@Nullable PageView view) {
         if (pages.size() >= MAX_PAGES) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE,
                     MAX_PAGES + " pages are connected already. Close one and try again.");
         }
-        Page page = new Page();
+        Page page = new Page(view);
         pages.add(page);
         return page.emitter;
     }
@@ -168,15 +199,17 @@ public final class EventStreamHub {
     private final class Page {
 
         private final SseEmitter emitter = new SseEmitter(0L);
-        private final BlockingQueue<SseEventBuilder> queue =
-                new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
+        private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
         private final Thread sender =
                 Thread.ofPlatform().daemon().name("event-stream").unstarted(this::send);
+        private final @Nullable PageView view;
+        private final Map<String, String> sentFragments = new HashMap<>();
 
-        Page() {
+        Page(@Nullable PageView view) {
+            this.view = view;
             emitter.onCompletion(this::forget);
             emitter.onError(error -> forget());
-            tellAll();
+            tell(wholeState());
             sender.start();
         }
 
@@ -185,25 +218,41 @@ public final class EventStreamHub {
             sender.interrupt();
         }
 
-        private void tellAll() {
-            tell("snapshot", JsonMapper.shared().writeValueAsString(state()));
-        }
-
-        void tell(String name, String data) {
-            if (!queue.offer(SseEmitter.event().name(name).data(data))) {
+        void tell(Message message) {
+            if (!queue.offer(message)) {
                 queue.clear();
-                tellAll();
+                tell(wholeState());
             }
         }
 
         private void send() {
             try {
                 while (true) {
-                    emitter.send(queue.take());
+                    Message message = queue.take();
+                    String data = JsonMapper.shared().writeValueAsString(bodyOf(message));
+                    emitter.send(SseEmitter.event().name(message.name).data(data));
                 }
-            } catch (IOException | IllegalStateException | InterruptedException e) {
+            } catch (IOException | IllegalStateException | InterruptedException gone) {
                 forget();
+            } catch (RuntimeException bug) {
+                forget();
+                emitter.completeWithError(bug);
             }
+        }
+
+        /** Adds the fragments that have changed. A page that is behind gets only the newest. */
+        private Object bodyOf(Message message) {
+            if (view == null || message.moment == null) {
+                return message.body;
+            }
+            if (!sentFragments.isEmpty()
+                    && queue.stream().anyMatch(later -> later.moment != null)) {
+                return message.body;
+            }
+            Map<String, String> changed = new LinkedHashMap<>(view.fragmentsAt(message.moment));
+            changed.entrySet().removeIf(sentFragments.entrySet()::contains);
+            sentFragments.putAll(changed);
+            return withFragments(message.body, changed);
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cells of one node in the rows "Hints" and "Disk".
+ * The cells of one node in the rows "Keys", "Hints" and "Disk".
  *
  * @param stale whether the node does not answer, so that these are its last figures
  * @param problem why the node's copies cannot be shown although it answers, or an empty text
@@ -23,6 +23,7 @@ import java.util.List;
 public record HintsAndDiskColumn(
         String node,
         boolean stale,
+        KeyShare share,
         String problem,
         List<KeptHints> kept,
         String waiting,
@@ -51,6 +52,7 @@ public record HintsAndDiskColumn(
         return new HintsAndDiskColumn(
                 node.id(),
                 !node.answering(),
+                KeyShare.of(snapshot, node),
                 node.answering() ? problem(snapshot, copies) : "",
                 kept,
                 waiting,

@@ -105,8 +105,46 @@ public record KeyCopiesTable(
             long ageMillis,
             String label) {}
 
-    /** Builds the table. It has a row for {@code chosen}, even if that key has not changed. */
-    public static KeyCopiesTable of(ClusterSnapshot snapshot, @Nullable Key chosen) {
+    /**
+     * The rows of the keys, and the lines below them.
+     *
+     * @param shown the key that the ring shows; null if there is no row
+     * @param problems why the copies of some nodes cannot be shown
+     * @param width the number of columns
+     */
+    public record Rows(
+            List<KeyRow> keys,
+            @Nullable EncodedKey shown,
+            String more,
+            String unconfirmed,
+            List<String> problems,
+            int width) {}
+
+    /** The key on the ring; {@code chosen} says whether the visitor has chosen it. */
+    public record RingKey(@Nullable KeyRow row, boolean chosen) {}
+
+    public Rows body() {
+        List<String> problems =
+                columns.stream()
+                        .filter(column -> !column.problem().isEmpty())
+                        .map(column -> column.node() + " " + column.problem() + ".")
+                        .toList();
+        return new Rows(
+                rows,
+                shown == null ? null : shown.key(),
+                more,
+                unconfirmed,
+                problems,
+                columns.size() + 1);
+    }
+
+    /**
+     * Builds the table. It has a row for {@code chosen}, even if that key has not changed.
+     *
+     * @param totalKeys see {@link KeyTotal}
+     */
+    public static KeyCopiesTable of(
+            ClusterSnapshot snapshot, @Nullable Key chosen, long totalKeys) {
         List<KeyCopyComparison> keys = new ArrayList<>(snapshot.copies().rows());
         if (chosen != null && keys.stream().noneMatch(row -> row.key().equals(chosen))) {
             keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
@@ -124,7 +162,7 @@ public record KeyCopiesTable(
         return new KeyCopiesTable(
                 rows,
                 shownRow < 0 ? null : rows.get(shownRow),
-                more(snapshot, keys),
+                more(snapshot, keys, totalKeys),
                 unconfirmed(snapshot, keys),
                 HintsAndDiskColumn.all(snapshot),
                 deliveries);
@@ -157,18 +195,20 @@ public record KeyCopiesTable(
                 && snapshot.availability().refusingWrites().containsAll(holders);
     }
 
-    /** Counts on one node, so the number is a lower bound unless that node has every key. */
-    private static String more(ClusterSnapshot snapshot, List<KeyCopyComparison> rows) {
+    /** The number is a lower bound, unless each node has every key. */
+    private static String more(
+            ClusterSnapshot snapshot, List<KeyCopyComparison> rows, long totalKeys) {
         Set<Key> shown = rows.stream().map(KeyCopyComparison::key).collect(Collectors.toSet());
         long count =
                 snapshot.running()
                         .mapToLong(node -> otherKeys(snapshot, node, shown))
                         .max()
                         .orElse(0);
+        boolean exact = snapshot.nodes().size() == snapshot.config().n();
+        count = exact ? count : Math.max(count, totalKeys - rows.size());
         if (count <= 0) {
             return "";
         }
-        boolean exact = snapshot.nodes().size() == snapshot.config().n();
         return (exact ? "" : "At least ") + DisplayFormat.count(count, "more key");
     }
 

@@ -64,7 +64,7 @@ public record LogUsageChart(
             String size =
                     node.lastReport().atMillis() == 0
                             ? "unknown"
-                            : "Log: %s, of which %s are dead."
+                            : "Log: %s, of which %s are replaced."
                                     .formatted(
                                             DisplayFormat.bytes(store.log().bytes()),
                                             DisplayFormat.bytes(store.deadBytes()));
@@ -88,7 +88,7 @@ public record LogUsageChart(
         }
         long dead = Math.max(0, log.records() - log.liveRecords());
         String records =
-                "%s (%s), %s dead"
+                "%s (%s), %s replaced"
                         .formatted(
                                 DisplayFormat.count(log.records(), "record"),
                                 DisplayFormat.bytes(log.bytes()),

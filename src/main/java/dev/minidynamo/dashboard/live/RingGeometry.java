@@ -35,7 +35,7 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
     private static final int COLOURS = 8;
 
     /** One node. The slot selects its colour and pattern; its disc is at x and y. */
-    record Node(
+    public record Node(
             String id,
             int slot,
             String zone,
@@ -45,13 +45,17 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
             double x,
             double y) {
 
+        public int colour() {
+            return slot % COLOURS;
+        }
+
         /** Returns the name, shortened in the middle if it does not fit into the disc. */
         public String label() {
             return DisplayFormat.shortened(id, 8);
         }
     }
 
-    record Line(Node a, Node b) {}
+    public record Line(Node a, Node b) {}
 
     /** A part of the circle; its ends are in degrees. */
     private record Arc(double from, double to) {}
@@ -178,6 +182,10 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
 
     private static String length(double value) {
         return String.format(Locale.ROOT, " %.2f", value);
+    }
+
+    Node node(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
     /** Returns the angle of a token that is written in hexadecimal. */

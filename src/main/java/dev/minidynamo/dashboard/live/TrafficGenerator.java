@@ -153,27 +153,17 @@ public final class TrafficGenerator {
         return last != null && last.thread.isAlive() ? SUBJECTS.size() : 0;
     }
 
-    /**
-     * Returns the texts about the traffic that the page shows, by name, like {@link LivePageTexts}.
-     */
-    Map<String, String> values() {
+    TrafficView view() {
         Run last = lastRun();
-        boolean on = last != null && last.on;
-        return Map.of(
-                "traffic.on",
-                String.valueOf(on),
-                "traffic.next",
-                String.valueOf(!on),
-                "traffic.text",
-                last == null ? "" : last.counts(),
-                "traffic.succeeded",
-                last == null ? "0" : DisplayFormat.number(last.succeeded.get()),
-                "traffic.failed",
-                last == null ? "0" : DisplayFormat.number(last.failed.get()),
-                "traffic.state",
-                last == null ? "ok" : last.state(),
-                "traffic.failure",
-                last == null ? "" : last.failure);
+        return last == null
+                ? TrafficView.NEVER_ON
+                : new TrafficView(
+                        last.on,
+                        last.counts(),
+                        DisplayFormat.number(last.succeeded.get()),
+                        DisplayFormat.number(last.failed.get()),
+                        last.state(),
+                        last.failure);
     }
 
     /** A run of the traffic, from switching it on to switching it off. */

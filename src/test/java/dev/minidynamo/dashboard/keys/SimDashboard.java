@@ -17,6 +17,7 @@ import dev.minidynamo.dashboard.cluster.SnapshotAssembler;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.ChartSeries;
+import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.HintsAndDiskColumn;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.LivePageTexts;
@@ -90,8 +91,8 @@ final class SimDashboard {
         ClusterSnapshot snapshot = sample();
         timeline.addEventsOf(snapshot);
         ChartSeries.Sample point = charts.add(snapshot);
-        Map<String, String> texts = LivePageTexts.of(snapshot, Map.of());
-        KeyCopiesTable table = KeyCopiesTable.of(snapshot, null);
+        Map<String, String> texts = LivePageTexts.of(ClusterView.of(snapshot, Map.of()));
+        KeyCopiesTable table = KeyCopiesTable.of(snapshot, null, 0);
         KeyListing listing = count(snapshot);
         List<PageFrame.Column> columns = new ArrayList<>();
         for (HintsAndDiskColumn column : table.columns()) {

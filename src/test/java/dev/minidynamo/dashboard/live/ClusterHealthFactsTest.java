@@ -69,7 +69,8 @@ class ClusterHealthFactsTest {
                 .contains("writes refused (W=2) · n2 disk full")
                 .endsWith("needs 1 more node to serve all keys");
         assertThat(new ClusterHealthFacts(two).level()).isEqualTo("lost");
-        assertThat(LivePageTexts.of(two, Map.of())).containsEntry("n3.word", "disk full");
+        assertThat(LivePageTexts.of(ClusterView.of(two, Map.of())))
+                .containsEntry("n3.word", "disk full");
     }
 
     @Test
@@ -163,7 +164,7 @@ class ClusterHealthFactsTest {
         assertThat(new ClusterHeadline(one).text())
                 .isEqualTo("n2 is out of memory for keys, but writes go on. n2 reports: Wait.");
         assertThat(sentence(two)).contains("new keys refused (W=2)").doesNotContain("can lose");
-        assertThat(LivePageTexts.of(two, Map.of()))
+        assertThat(LivePageTexts.of(ClusterView.of(two, Map.of())))
                 .containsEntry(
                         "health.headline",
                         "n2 and n3 are out of memory for keys, so new keys are refused. n2 reports:"

@@ -22,7 +22,7 @@ class KeyCopiesTableTest {
     private final SampleCopies copies = new SampleCopies();
 
     private KeyCopiesTable table() {
-        return KeyCopiesTable.of(copies.in(healthy(3)), null);
+        return KeyCopiesTable.of(copies.in(healthy(3)), null, 0);
     }
 
     private List<String> states() {
@@ -73,19 +73,19 @@ class KeyCopiesTableTest {
                 .copy("herb", "basil", 9_000, "n1")
                 .hint("herb", "basil", 9_000, "n1", "n2");
 
-        assertThat(KeyCopiesTable.of(copies.in(split), null).unconfirmed())
+        assertThat(KeyCopiesTable.of(copies.in(split), null, 0).unconfirmed())
                 .startsWith("The newest write of herb has reached fewer than W=2 nodes.");
 
         copies.copy("herb", "basil", 9_000, "n3");
-        assertThat(KeyCopiesTable.of(copies.in(split), null).unconfirmed()).isEmpty();
+        assertThat(KeyCopiesTable.of(copies.in(split), null, 0).unconfirmed()).isEmpty();
     }
 
     @Test
     void theKeysWithoutARowAreCounted() {
         copies.copy("tea", "mint", MINUTE, "n1", "n2", "n3");
         assertThat(table().more()).isEmpty();
-        assertThat(KeyCopiesTable.of(healthy(3), null).more()).isEqualTo("1,204 more keys");
-        assertThat(KeyCopiesTable.of(healthy(4), null).more())
+        assertThat(KeyCopiesTable.of(healthy(3), null, 0).more()).isEqualTo("1,204 more keys");
+        assertThat(KeyCopiesTable.of(healthy(4), null, 0).more())
                 .isEqualTo("At least 1,204 more keys");
     }
 

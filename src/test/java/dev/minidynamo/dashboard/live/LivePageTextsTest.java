@@ -29,14 +29,14 @@ import java.util.Map;
 class LivePageTextsTest {
 
     private static Map<String, String> values(ClusterSnapshot snapshot) {
-        return LivePageTexts.of(snapshot, Map.of());
+        return LivePageTexts.of(ClusterView.of(snapshot, Map.of()));
     }
 
     @Test
     void aSplitIsOneFaultAndANodeThatIsUpHasNoAge() {
         ClusterSnapshot split =
                 SampleSnapshots.cut(SampleSnapshots.healthy(4), "n1-n3", "n1-n4", "n2-n3", "n2-n4");
-        assertThat(LivePageTexts.of(split, Map.of()))
+        assertThat(LivePageTexts.of(ClusterView.of(split, Map.of())))
                 .containsEntry("faults", "1")
                 .containsEntry("n3.side", "side 2")
                 .containsEntry("n3.detail", "");
@@ -180,7 +180,7 @@ class LivePageTextsTest {
     @Test
     void anActionUnderWayIsShownAndTakesTheButtonsAway() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP);
-        Map<String, String> live = LivePageTexts.of(all, Map.of("n2", "killing…"));
+        Map<String, String> live = LivePageTexts.of(ClusterView.of(all, Map.of("n2", "killing…")));
         assertThat(live).containsEntry("n2.word", "killing…").containsEntry("n2.no-kill", "true");
         assertThat(live).containsEntry("n1.no-kill", "");
     }

@@ -51,8 +51,8 @@ class LogUsageChartTest {
         assertThat(large.paths()).isEqualTo(small.paths());
         assertThat(small.paths().bars().split("z")).hasSize(20);
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
-        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead.");
-        assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 dead");
+        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 replaced.");
+        assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 replaced");
         assertThat(small.replay()).isEqualTo("40 records since the snapshot.");
         assertThat(small.start())
                 .isEqualTo(

@@ -18,7 +18,8 @@ class NodeVersionsTest {
         ClusterSnapshot all = SampleSnapshots.snapshot(NodeCondition.UP, n2, NodeCondition.UP);
         all = SampleSnapshots.told(all, "n1", Map.of("version", "1.1.0", "commit", "0a1b2c3d"));
         return LivePageTexts.of(
-                SampleSnapshots.told(all, "n2", Map.of("version", "1.0.0")), Map.of());
+                ClusterView.of(
+                        SampleSnapshots.told(all, "n2", Map.of("version", "1.0.0")), Map.of()));
     }
 
     @Test

@@ -65,7 +65,7 @@ class TrafficGeneratorTest {
     }
 
     private String value(String name) {
-        return traffic.values().get("traffic." + name);
+        return LivePageTexts.of(traffic.view()).get("traffic." + name);
     }
 
     private Set<String> keys(String method) {

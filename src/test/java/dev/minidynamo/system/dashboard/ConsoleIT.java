@@ -134,13 +134,13 @@ class ConsoleIT {
             seen(page.locator("#stream-word")).containsText("s old");
             seen(page.locator(".node[data-condition=up]")).hasCount(3);
 
-            page.route("**/events", Route::abort);
+            page.route("**/events*", Route::abort);
             console = console();
             later(page, stream, "polling");
             seen(page.locator("#stream-word")).hasText("live, by polling");
             seen(page.locator(".node[data-condition=up]")).hasCount(3);
 
-            page.unroute("**/events");
+            page.unroute("**/events*");
             later(page, stream, "live");
         } finally {
             console.terminate();

@@ -138,7 +138,7 @@ class DashboardAccessIT extends DashboardFixture {
                 chromium.open(
                         cluster.dashboardUrl() + "/",
                         new Browser.NewContextOptions(),
-                        fresh -> fresh.route("**/events{,/state}", neverAnswered -> {}));
+                        fresh -> fresh.route("**/events{,/state}*", neverAnswered -> {}));
         seen(page.locator("#stream")).isVisible();
 
         page.getByLabel("Kill n2").press("Enter");

@@ -101,6 +101,7 @@ class DashboardFirstStepsIT extends DashboardFixture {
         seen(page.locator("[data-step=traffic][data-done]")).isVisible();
         page.getByLabel("Kill n3").click();
         seen(page.locator("[data-step=kill][data-done]")).hasText("Kill n3");
+        seen(page.locator("#last-events").getByText("was killed")).isInViewport();
         page.getByLabel("Restart n3").click();
         seen(page.locator("#step-import")).isVisible();
         seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
@@ -111,6 +112,19 @@ class DashboardFirstStepsIT extends DashboardFixture {
         seen(page.locator("#guide")).isVisible();
         page.locator("[data-nav=live]").click();
         seen(page.locator("#first-steps")).isHidden();
+    }
+
+    @Test
+    void theNameOfANodeOpensItsControlsAndTheFiguresAndUpdatesKeepThemOpen() {
+        Page page = newcomer(1400, 900);
+        page.locator("#node-n1 .name").click();
+        cluster.kill("n3");
+        seen(page.locator("#node-n3")).hasAttribute("data-condition", "down");
+
+        seen(page.getByLabel("Pause n1")).isVisible();
+        seen(page.locator("[data-figure='n1.uptime']")).isVisible();
+        seen(page.getByLabel("Pause n2")).isHidden();
+        seen(page.getByLabel("Figures and controls of n1")).isFocused();
     }
 
     @Test
@@ -164,7 +178,7 @@ class DashboardFirstStepsIT extends DashboardFixture {
                 chromium.open(
                         cluster.dashboardUrl() + "/",
                         new Browser.NewContextOptions(),
-                        fresh -> fresh.route("**/events", (Route held) -> {}));
+                        fresh -> fresh.route("**/events*", (Route held) -> {}));
         seen(page.locator("#stream")).hasAttribute("data-state", "polling");
         cluster.kill("n2");
         seen(page.locator("#node-n2")).hasAttribute("data-condition", "down");

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -69,6 +71,29 @@ class DashboardOfFiveIT {
         seen(report).hasAttribute("data-state", "running");
         seen(report).hasAttribute("data-state", "passed", LONG);
         seen(report).containsText("is next on the ring and stands in for n2");
+    }
+
+    @Test
+    void eachConditionFitsIntoAColumnAt1024Pixels() {
+        Page page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/",
+                        new Browser.NewContextOptions().setViewportSize(1024, 768));
+        String fits =
+                """
+                (head, [condition, word]) => {
+                  head.dataset.condition = condition;
+                  head.querySelector('.state b').textContent = word;
+                  return head.querySelector('.state').scrollWidth <= head.querySelector('.state').clientWidth;
+                }\
+                """;
+        for (NodeCondition condition : NodeCondition.values()) {
+            assertThat(
+                            page.locator("#node-n3")
+                                    .evaluate(fits, List.of(condition.key(), condition.word())))
+                    .as(condition.word())
+                    .isEqualTo(true);
+        }
     }
 
     @Test

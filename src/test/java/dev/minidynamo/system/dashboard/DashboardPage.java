@@ -115,4 +115,11 @@ record DashboardPage(Page page) {
     int succeededRequests() {
         return Integer.parseInt(find(".traffic span").textContent().split(" ")[0]);
     }
+
+    /** Waits until a page has shown its next sample. */
+    static void awaitSample(Page page) {
+        page.evaluate(
+                "import('/js/bus.js').then(({ on }) => new Promise(shown => on('delta', ({ sample"
+                        + " }) => sample && shown())))");
+    }
 }

@@ -5,7 +5,6 @@ import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
@@ -44,11 +43,6 @@ class DashboardRingIT extends DashboardFixture {
         assertThat(page.find("#plan-mark").getAttribute("stroke-dasharray")).hasSizeGreaterThan(64);
         assertThat(violations(page.page())).isEmpty();
 
-        page.page()
-                .route(
-                        cluster.dashboardUrl() + "/",
-                        Route::abort, // once, when the page fetches the new node's card
-                        new Page.RouteOptions().setTimes(1));
         page.find("#plan").getByText("Add n4").click();
         seen(page.find(".node")).hasCount(4);
         seen(page.find("#toasts")).containsText("n4 has joined the ring", LONG);
@@ -57,6 +51,7 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find("#plan")).hasCount(0);
         seen(page.find(".arcs")).hasCount(4);
         seen(page.find("#console-node option")).hasCount(4);
+        seen(page.find("footer")).containsText("API of n4");
         seen(page.find("[data-figure='n4.keys']")).not().hasText("0");
         assertThat(violations(page.page())).isEmpty();
 
@@ -74,7 +69,7 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find("#plan-result .problem")).containsText("add another node first");
 
         // A page whose stream is quiet polls. A reload would lose the answer to its action.
-        page.page().route("**/events", (Route held) -> {});
+        page.page().route("**/events*", (Route held) -> {});
         DashboardPage.hide(page.page(), true);
         DashboardPage.hide(page.page(), false);
         seen(page.find("#stream")).hasAttribute("data-state", "polling");
@@ -87,7 +82,7 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find("#five-nodes")).hasCount(0);
         seen(page.find("#plan")).hasCount(0); // it was for the ring before
         seen(page.find("[data-never-reloaded]")).hasCount(1);
-        page.page().unroute("**/events");
+        page.page().unroute("**/events*");
         DashboardPage.hide(page.page(), false);
         seen(page.find("#stream")).hasAttribute("data-state", "live");
 

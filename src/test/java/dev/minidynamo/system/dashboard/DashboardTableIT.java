@@ -221,12 +221,12 @@ class DashboardTableIT extends DashboardFixture {
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "second");
         DashboardPage page = open("twice", true);
         Locator disk = page.find(".disks [data-node=n3]");
-        seen(disk).not().containsText("none dead");
+        seen(disk).not().containsText("none replaced");
 
         page.find("#everything").check();
         page.labelled("Compact the log of n3").click();
 
-        seen(disk).containsText("none dead");
+        seen(disk).containsText("none replaced");
         page.labelled("Snapshot now on n3").click();
         seen(disk).containsText("0 records since the snapshot.");
         assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isZero();
@@ -294,7 +294,7 @@ class DashboardTableIT extends DashboardFixture {
         DashboardPage page = open("watched", true);
         page.press("m");
         for (int second = 0; second < 3; second++) {
-            page.page().waitForResponse("**/parts/live?*", () -> {});
+            DashboardPage.awaitSample(page.page());
         }
 
         seen(page.cell("watched", "n2").locator(".note")).hasText("old");

@@ -86,7 +86,7 @@ class KeysLiveIT extends DashboardFixture {
     }
 
     private void awaitUpdate() {
-        page.waitForResponse(response -> response.url().contains("/keys/list"), () -> {});
+        DashboardPage.awaitSample(page);
     }
 
     @Test

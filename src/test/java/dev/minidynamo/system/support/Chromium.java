@@ -142,7 +142,7 @@ public final class Chromium implements AutoCloseable {
 
     private void noteEnd(Request request, String why) {
         boolean byThePage = why.equals("net::ERR_ABORTED");
-        if (request.url().endsWith("/events") && !byThePage) {
+        if (request.url().contains("/events?") && !byThePage) {
             brokenStreams.add(why);
         }
     }

@@ -28,7 +28,7 @@ import dev.minidynamo.dashboard.keys.jobs.KeyJob;
 import dev.minidynamo.dashboard.keys.jobs.KeyJobs;
 import dev.minidynamo.dashboard.keys.jobs.Uploads;
 import dev.minidynamo.dashboard.keys.jobs.Uploads.Upload;
-import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.store.model.Key;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -88,6 +88,7 @@ class KeysPageController {
     private final FolderDeletion folders;
     private final Uploads uploads;
     private final KeyJobs jobs;
+    private final KeyListModel listModel;
     private final KeysPageFrame frame;
 
     KeysPageController(
@@ -97,6 +98,7 @@ class KeysPageController {
             FolderDeletion folders,
             Uploads uploads,
             KeyJobs jobs,
+            KeyListModel listModel,
             KeysPageFrame frame) {
         this.keys = keys;
         this.editor = editor;
@@ -104,6 +106,7 @@ class KeysPageController {
         this.folders = folders;
         this.uploads = uploads;
         this.jobs = jobs;
+        this.listModel = listModel;
         this.frame = frame;
     }
 
@@ -135,13 +138,13 @@ class KeysPageController {
         return KeysPageFrame.redirect(frame.address().toString());
     }
 
-    /** Returns the list for the page's script, with a count that all visitors share. */
+    /** Returns the list, with a count that all visitors share. */
     @GetMapping("/keys/list")
     ModelAndView list() {
-        return withList("parts/key-list :: list", frame.address(), lists::sharedCount);
+        return withList("parts/key-list :: key-list", frame.address(), lists::sharedCount);
     }
 
-    /** Renders the replicas of the selected key. The page's script polls this route. */
+    /** Renders the replicas of the selected key. */
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
         return withCopies(frame.view("parts/keys"), frame.address().key(), seen);
@@ -342,19 +345,9 @@ class KeysPageController {
             String template,
             KeysAddress address,
             BiFunction<KeysAddress, ClusterSnapshot, Count> counter) {
-        EventStreamHub.Moment moment = frame.moment();
-        ModelMap list = new ModelMap("address", address);
-        try {
-            Count count = counter.apply(address, moment.snapshot());
-            list.addAttribute("listing", count.listing())
-                    .addAttribute("countedAt", count.atMillis());
-        } catch (KeysException e) {
-            list.addAttribute("listProblem", e.sentence());
-        }
-        return frame.view(template, moment)
-                .addAllObjects(list)
-                .addObject("prefixParts", KeyPart.of(address.prefix()))
-                .addObject("jobs", shownJobs());
+        Moment moment = frame.moment();
+        ModelMap list = listModel.of(address, () -> counter.apply(address, moment.snapshot()));
+        return frame.view(template, moment).addAllObjects(list);
     }
 
     private ModelAndView withCopies(
@@ -466,11 +459,5 @@ class KeysPageController {
     @ExceptionHandler
     ProblemDetail refuse(IllegalArgumentException invalid) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, invalid.getMessage());
-    }
-
-    private List<KeyJob> shownJobs() {
-        List<KeyJob> shown = jobs.shown();
-        shown.forEach(KeyJob::markSeen);
-        return shown;
     }
 }

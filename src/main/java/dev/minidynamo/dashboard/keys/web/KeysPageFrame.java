@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Cell;
 
@@ -17,6 +17,7 @@ import jakarta.servlet.http.Part;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.ui.ModelMap;
 import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.support.RequestContextUtils;
@@ -44,7 +45,7 @@ class KeysPageFrame {
         this.request = request;
     }
 
-    EventStreamHub.Moment moment() {
+    Moment moment() {
         return hub.moment();
     }
 
@@ -52,19 +53,25 @@ class KeysPageFrame {
         return view(template, moment());
     }
 
-    ModelAndView view(String template, EventStreamHub.Moment moment) {
-        ClusterSnapshot snapshot = moment.snapshot();
-        return new ModelAndView(template)
-                .addObject("readOnly", settings.readOnly())
-                .addAllObjects(moment.state())
-                .addObject("sampledAt", snapshot.atMillis())
-                .addObject("config", snapshot.config())
-                .addObject("nodes", snapshot.nodes())
-                .addObject("rooms", snapshot.nodes().stream().map(NodeRoom::of).toList())
-                .addObject("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addObject("words", new DisplayFormat())
-                .addObject("now", System.currentTimeMillis())
+    ModelAndView view(String template, Moment moment) {
+        return new ModelAndView(template, variables(moment))
+                .addObject("moment", moment)
                 .addObject("newJobId", UUID.randomUUID().toString());
+    }
+
+    /** Returns what all templates of the page may use. */
+    ModelMap variables(Moment moment) {
+        ClusterSnapshot snapshot = moment.snapshot();
+        return new ModelMap("readOnly", settings.readOnly())
+                .addAttribute("health", moment.cluster().health())
+                .addAttribute("heads", moment.cluster().heads())
+                .addAttribute("cluster", moment.cluster())
+                .addAttribute("ring", moment.cluster().ring())
+                .addAttribute("config", snapshot.config())
+                .addAttribute("nodes", snapshot.nodes())
+                .addAttribute("rooms", snapshot.nodes().stream().map(NodeRoom::of).toList())
+                .addAttribute("words", new DisplayFormat())
+                .addAttribute("now", System.currentTimeMillis());
     }
 
     /** Returns the address of the current request; see {@link KeysAddress#parse}. */

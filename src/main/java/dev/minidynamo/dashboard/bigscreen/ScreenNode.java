@@ -1,0 +1,58 @@
+package dev.minidynamo.dashboard.bigscreen;
+
+import dev.minidynamo.dashboard.live.ClusterView;
+import dev.minidynamo.dashboard.live.NodeHead;
+
+import java.util.List;
+
+/**
+ * A node's card on the big screen, with its condition and its buttons.
+ *
+ * @param number the digit that goes to it
+ * @param usual whether its condition needs no word
+ */
+public record ScreenNode(
+        BigScreen.NodeCard card, NodeHead head, int number, boolean usual, List<Button> buttons) {
+
+    /** {@code action} is the end of its address; {@code style} is its class. */
+    public record Button(
+            String action, String label, String style, boolean enabled, boolean stopsWrites) {}
+
+    static List<List<ScreenNode>> sides(BigScreen screen, ClusterView cluster) {
+        return screen.sides().stream()
+                .map(side -> side.stream().map(card -> of(card, cluster, screen.split())).toList())
+                .toList();
+    }
+
+    private static ScreenNode of(BigScreen.NodeCard card, ClusterView cluster, boolean split) {
+        NodeHead head = cluster.head(card.node());
+        boolean usual = head.word().equals("up") || (split && head.word().equals("cut off"));
+        NodeHead.Controls can = head.controls();
+        Button main =
+                switch (head.condition()) {
+                    case "down", "unknown" ->
+                            new Button(
+                                    "restart",
+                                    "Restart",
+                                    "primary",
+                                    can.restart(),
+                                    can.stopsWrites());
+                    case "paused" -> new Button("resume", "Resume", "primary", can.resume(), false);
+                    default -> new Button("kill", "Kill", "kill", can.kill(), can.stopsWrites());
+                };
+        Button pause = new Button("pause", "Pause", "pause", can.pause(), can.stopsWrites());
+        return new ScreenNode(
+                card,
+                head,
+                cluster.heads().indexOf(head) + 1,
+                usual,
+                usual ? List.of(pause, main) : List.of(main));
+    }
+
+    /** Whether the card shows a copy that only the disk of a dead node has. */
+    public boolean onDiskOnly() {
+        return head.condition().equals("down")
+                && card.cell() != null
+                && !card.cell().values().isEmpty();
+    }
+}

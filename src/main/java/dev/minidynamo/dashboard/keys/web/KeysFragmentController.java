@@ -1,0 +1,158 @@
+package dev.minidynamo.dashboard.keys.web;
+
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.dashboard.keys.KeyListService;
+import dev.minidynamo.dashboard.keys.KeysAddress;
+import dev.minidynamo.dashboard.keys.editor.KeyEditorService;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.Fragment;
+import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.server.config.Settings;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.ui.ModelMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+
+import tools.jackson.databind.JsonNode;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Serves the fragments of the page Keys. Its views of imports and jobs have only the health. */
+@RestController
+class KeysFragmentController {
+
+    /** A count that takes longer must not hide a fault. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
+
+    private final EventStreamHub hub;
+    private final FragmentRenderer renderer;
+    private final KeysPageFrame frame;
+    private final KeyListService lists;
+    private final KeyListModel listModel;
+    private final KeyEditorService editor;
+    private final Settings settings;
+
+    KeysFragmentController(
+            EventStreamHub hub,
+            FragmentRenderer renderer,
+            KeysPageFrame frame,
+            KeyListService lists,
+            KeyListModel listModel,
+            KeyEditorService editor,
+            Settings settings) {
+        this.hub = hub;
+        this.renderer = renderer;
+        this.frame = frame;
+        this.lists = lists;
+        this.listModel = listModel;
+        this.editor = editor;
+        this.settings = settings;
+    }
+
+    @GetMapping(path = "/events", params = "page=keys")
+    SseEmitter stream(
+            @RequestParam(defaultValue = "false") boolean list,
+            @RequestParam(required = false) @Nullable String seen) {
+        return hub.connect(view(list, seen));
+    }
+
+    @GetMapping(path = "/events/state", params = "page=keys")
+    JsonNode poll(
+            @RequestParam(defaultValue = "false") boolean list,
+            @RequestParam(required = false) @Nullable String seen) {
+        return hub.state(view(list, seen));
+    }
+
+    private EventStreamHub.PageView view(boolean list, @Nullable String seen) {
+        return list
+                ? new ListView(frame.address(), seen)
+                : moment -> renderer.render(List.of(health(moment, "keys")));
+    }
+
+    private Fragment health(Moment moment, String address) {
+        return new Fragment(
+                "parts/keys",
+                "cluster-health",
+                Map.of(
+                        "health",
+                        moment.cluster().health(),
+                        "address",
+                        address,
+                        "readOnly",
+                        settings.readOnly()));
+    }
+
+    /** One open list. The nodes work on at most one of its counts at a time. */
+    private final class ListView implements EventStreamHub.PageView {
+        private final KeysAddress address;
+        private final @Nullable String seen;
+        private CompletableFuture<List<Fragment>> counted =
+                CompletableFuture.completedFuture(List.of());
+
+        ListView(KeysAddress address, @Nullable String seen) {
+            this.address = address;
+            this.seen = seen;
+        }
+
+        @Override
+        public Map<String, String> fragmentsAt(Moment moment) {
+            List<Fragment> list = List.of();
+            if (counted.isDone()) {
+                counted =
+                        CompletableFuture.supplyAsync(
+                                () -> count(moment),
+                                work -> Thread.ofPlatform().daemon().name("count").start(work));
+                list =
+                        counted.copy()
+                                .completeOnTimeout(list, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                                .join();
+            }
+            List<Fragment> all = new ArrayList<>(list);
+            all.add(health(moment, address.toString()));
+            all.add(
+                    new Fragment(
+                            "parts/key-list",
+                            "list-head",
+                            Map.of(
+                                    "heads",
+                                    moment.cluster().heads(),
+                                    "address",
+                                    address.toString(),
+                                    "outdated",
+                                    list.isEmpty(),
+                                    "readOnly",
+                                    settings.readOnly())));
+            return renderer.render(all);
+        }
+
+        private List<Fragment> count(Moment moment) {
+            ModelMap model =
+                    frame.variables(moment)
+                            .addAllAttributes(
+                                    listModel.of(
+                                            address,
+                                            () -> lists.sharedCount(address, moment.snapshot())));
+            Fragment list = new Fragment("parts/key-list", "key-list", model);
+            EncodedKey key = address.key();
+            if (key == null) {
+                return List.of(list);
+            }
+            return List.of(
+                    list,
+                    new Fragment(
+                            "parts/keys",
+                            "key-copies",
+                            frame.variables(moment)
+                                    .addAttribute("copies", editor.copies(key, seen))));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What all pages show of one snapshot. It holds every decision, so templates only show it.
+ *
+ * @param page changes with the members, their ring, and the default mode
+ */
+public record ClusterView(
+        String page,
+        String mode,
+        HealthView health,
+        RingGeometry ring,
+        List<NodeHead> heads,
+        List<NodeFigures> figures,
+        List<LinkView> links) {
+
+    /**
+     * @param actionsInProgress by node, such as "killing…"
+     */
+    public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
+        long page =
+                snapshot.ring().fingerprint()
+                        + snapshot.shown().hashCode()
+                        + snapshot.mode().hashCode();
+        RingGeometry ring = RingGeometry.of(snapshot.shown(), snapshot.ring());
+        return new ClusterView(
+                Long.toHexString(page),
+                snapshot.mode(),
+                HealthView.of(snapshot),
+                ring,
+                NodeHead.all(snapshot, ring, actionsInProgress),
+                snapshot.nodes().stream().map(node -> NodeFigures.of(snapshot, node)).toList(),
+                ring.lines().stream().map(line -> LinkView.of(snapshot, line)).toList());
+    }
+
+    /** Returns the head of a node; throws if the page does not show it. */
+    public NodeHead head(String id) {
+        return heads.stream().filter(head -> head.id().equals(id)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.minidynamo.dashboard.live;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.stereotype.Component;
+import org.springframework.util.ConcurrentLruCache;
+import org.thymeleaf.ITemplateEngine;
+import org.thymeleaf.context.Context;
+import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Renders each fragment once, however many pages show it, and for however many samples. */
+@Component
+public final class FragmentRenderer {
+
+    /** Bounds the memory. A page has at most twenty fragments, and few differ between pages. */
+    static final int MAX_KEPT = 128;
+
+    private final ITemplateEngine engine;
+    private final ThymeleafEvaluationContext expressions;
+    private final ConcurrentLruCache<Fragment, String> rendered =
+            new ConcurrentLruCache<>(MAX_KEPT, this::render);
+
+    FragmentRenderer(ITemplateEngine engine, ApplicationContext beans) {
+        this.engine = engine;
+        this.expressions = new ThymeleafEvaluationContext(beans, null);
+    }
+
+    /** Returns the HTML by the ids of the fragments, in their order. */
+    public Map<String, String> render(List<Fragment> fragments) {
+        Map<String, String> html = new LinkedHashMap<>();
+        fragments.forEach(fragment -> html.put(fragment.id(), rendered.get(fragment)));
+        return html;
+    }
+
+    private String render(Fragment fragment) {
+        Context context = new Context(Locale.ROOT, fragment.variables());
+        context.setVariable(
+                ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
+                expressions);
+        return engine.process(fragment.template(), Set.of("%" + fragment.id()), context);
+    }
+}

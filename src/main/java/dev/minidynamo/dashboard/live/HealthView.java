@@ -1,0 +1,39 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+
+/**
+ * What the pages say of the whole cluster.
+ *
+ * @param headlineBesideBars has no estimated percentage, for a page whose bars show a counted one
+ * @param announcement changes rarely, for screen readers
+ * @param nodesFile how {@code nodes.json} differs from the ring; usually empty
+ * @param faults the number of faults that <i>Heal all</i> would end; empty if there are none
+ */
+public record HealthView(
+        String level,
+        String headline,
+        String headlineBesideBars,
+        String sentence,
+        String announcement,
+        String nodesFile,
+        String faults,
+        boolean canSplit,
+        boolean splitStopsWrites) {
+
+    static HealthView of(ClusterSnapshot snapshot) {
+        ClusterHealthFacts facts = new ClusterHealthFacts(snapshot);
+        ClusterHeadline headline = new ClusterHeadline(snapshot);
+        long faults = snapshot.faults();
+        return new HealthView(
+                facts.level(),
+                headline.text(),
+                headline.textBesideBars(),
+                facts.sentence(),
+                facts.announcement(),
+                facts.nodesFileDifference(),
+                faults == 0 ? "" : String.valueOf(faults),
+                snapshot.nodes().size() > 1,
+                snapshot.availability().losesWritesWith(snapshot.split()));
+    }
+}

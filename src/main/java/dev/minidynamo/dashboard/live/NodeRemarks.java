@@ -1,0 +1,120 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.CatchUpProgress;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The short lines about a node below its name. */
+record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
+
+    String detail() {
+        return detailWith(remark());
+    }
+
+    String detailBesideBars() {
+        return detailWith(remarkBesideBars());
+    }
+
+    /** Returns the short line below a node's name: its progress, or else the age of its fault. */
+    private String detailWith(String remark) {
+        if (node.healthy() && snapshot.warnings().versionDifference() != null) {
+            return joined("runs " + version(node.report()), remark);
+        }
+        return node.healthy() || (!remark.isEmpty() && remark.equals(transferProgress()))
+                ? remark
+                : joined(ageOfCondition(), remark);
+    }
+
+    /** Returns the state of a node with all that is known about it. */
+    String state() {
+        return joined(node.condition().word() + " " + ageOfCondition(), remark(), received());
+    }
+
+    private static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    private String ageOfCondition() {
+        return "for " + DisplayFormat.duration(snapshot.atMillis() - node.sinceMillis());
+    }
+
+    private String remark() {
+        if (!node.view().note().isEmpty()) {
+            return node.view().note();
+        }
+        if (node.condition() == NodeCondition.DOWN) {
+            return node.view().state().word();
+        }
+        if (node.condition() == NodeCondition.DISK_FULL) {
+            return "reads only";
+        }
+        String progress = transferProgress();
+        if (!progress.isEmpty()) {
+            return progress;
+        }
+        if (node.view().controllable() && !node.view().pausable()) {
+            return "cannot be paused, because its system has no SIGSTOP";
+        }
+        return "";
+    }
+
+    /** Leaves out the estimated percentage, for a page whose bars show a counted one. */
+    private String remarkBesideBars() {
+        String remark = remark();
+        return remark.equals(percentCaughtUp()) ? "" : remark;
+    }
+
+    static String version(NodeReport node) {
+        return Objects.toString(node.build(), "unknown");
+    }
+
+    /** Returns how many hints a node has received since it started, if any. */
+    private String received() {
+        LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
+        LocalCopiesReport report = copies.report();
+        return report == null || !copies.isCurrent() || report.hintsReceived() == 0
+                ? ""
+                : "got " + DisplayFormat.count(report.hintsReceived(), "hint");
+    }
+
+    /**
+     * Returns the progress of a node that receives or hands over data, or an empty text if all its
+     * data has moved.
+     */
+    private String transferProgress() {
+        Ring ring = snapshot.ring();
+        NodeId id = node.view().id();
+        if (id.equals(ring.members().leaving())) {
+            long left = node.report().antiEntropy().strays();
+            return "leaving, " + DisplayFormat.count(left, "key") + " left to hand over";
+        }
+        if (!node.awaited().isEmpty()) {
+            return "waits for " + DisplayFormat.list(node.awaited());
+        }
+        return percentCaughtUp();
+    }
+
+    private String percentCaughtUp() {
+        return snapshot.catchUpOf(node).map(CatchUpProgress::text).orElse("");
+    }
+
+    String asOf() {
+        if (node.answering()) {
+            return "";
+        }
+        return node.lastReport().atMillis() == 0
+                ? "has not answered yet"
+                : "as of " + DisplayFormat.ago(node.lastReport().atMillis(), snapshot.atMillis());
+    }
+}

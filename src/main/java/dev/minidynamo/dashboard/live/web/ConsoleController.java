@@ -1,0 +1,91 @@
+package dev.minidynamo.dashboard.live.web;
+
+import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleQuestion;
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.console.ConsoleService;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.ModelMap;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+import java.util.Map;
+
+/** Carries out the requests of the console on the page Live. */
+@Controller
+class ConsoleController {
+
+    private final ClusterPoller poller;
+    private final ConsoleService console;
+    private final ConsoleHistory history;
+    private final LiveFragments fragments;
+    private final LivePage page;
+
+    ConsoleController(
+            ClusterPoller poller,
+            ConsoleService console,
+            ConsoleHistory history,
+            LiveFragments fragments,
+            LivePage page) {
+        this.poller = poller;
+        this.console = console;
+        this.history = history;
+        this.fragments = fragments;
+        this.page = page;
+    }
+
+    @PostMapping("/console")
+    ModelAndView console(
+            ConsoleFields fields,
+            @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
+            @RequestParam Map<String, String> sent) {
+        ModelMap answer =
+                new ModelMap("filledKey", fields.hasFilledKey() ? fields.filledKey() : "");
+        ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
+        ConsoleForm form;
+        if (question == null) {
+            form = send(fields, answer);
+        } else {
+            form = fields.request(poller.snapshot());
+            answer.addAttribute("question", question).addAttribute("sent", sent);
+        }
+        if (fragment != null && question == null) {
+            poller.pollSoon();
+            return new ModelAndView("parts/console :: result", answer).addObject("form", form);
+        }
+        poller.look();
+        return page.view(fields, form, sent.get("scenario")).addAllObjects(answer);
+    }
+
+    /** Returns the question that a request of either console would get, and sends nothing. */
+    @PostMapping("/parts/question")
+    ModelAndView question(ConsoleFields fields) {
+        return new ModelAndView("parts/dialogs :: question")
+                .addObject("question", ConsoleQuestion.about(fields, poller.snapshot()));
+    }
+
+    /** Adds the result to {@code answer}, and returns what the console shows afterwards. */
+    private ConsoleForm send(ConsoleFields fields, ModelMap answer) {
+        try {
+            ConsoleForm form = fields.request(poller.snapshot());
+            ConsoleResult result = console.run(form);
+            if (fragments.choose(fields) != null) {
+                history.add(form, result, poller.snapshot());
+            }
+            answer.addAttribute("result", result)
+                    .addAttribute("now", System.currentTimeMillis()); // the time of the answer
+            return form;
+        } catch (IllegalArgumentException e) {
+            answer.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""))
+                    .addAttribute("unsent", true);
+            return fields.keyAndValue().request(poller.snapshot());
+        }
+    }
+}

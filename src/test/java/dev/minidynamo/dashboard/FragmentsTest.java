@@ -1,0 +1,129 @@
+package dev.minidynamo.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.Fragment;
+import dev.minidynamo.dashboard.live.FragmentRenderer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.mock.web.MockHttpServletResponse;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.List;
+import java.util.Map;
+
+/** The way from a sample to the HTML of an open page. */
+class FragmentsTest extends AbstractDashboardTest {
+
+    @Autowired private EventStreamHub hub;
+    @Autowired private FragmentRenderer renderer;
+
+    private JsonNode fragments(String query) throws Exception {
+        return JsonMapper.shared()
+                .readTree(body(get("/events/state?" + query)))
+                .required("fragments");
+    }
+
+    /** A fragment that uses a variable which it does not name would differ. */
+    @ParameterizedTest
+    @CsvSource({
+        "/?key=lunch, page=live&key=lunch&node=n1, 21",
+        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 7",
+        "/keys?import, page=keys, 1",
+        "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 4"
+    })
+    void anUpdatedPageEqualsAReloadedOne(String address, String query, int count) throws Exception {
+        // A sample can come between the two requests.
+        await().untilAsserted(() -> {
+            String page = withoutTimes(body(get(address)));
+            JsonNode fragments = fragments(query);
+            assertThat(fragments).hasSize(count);
+            fragments.forEachEntry((id, html) -> {
+                assertThat(html.asString()).as(id).matches("(?s)<[^>]* id=\"" + id + "\".*");
+                assertThat(page).as(id).contains(withoutTimes(html.asString()));
+            });
+        });
+    }
+
+    /** Keys renders the time of the request, and its views of imports have another address. */
+    private static String withoutTimes(String html) {
+        return html.replaceAll("<time data-moment.*?</time>|name=\"from\" value=\"[^\"]*\"", "");
+    }
+
+    @Test
+    void aStreamSendsOnlyTheFragmentsThatHaveChanged() throws Exception {
+        MockHttpServletResponse stream =
+                mvc.perform(get("/events?page=live")).andReturn().getResponse();
+        try {
+            await().until(() -> stream.getContentAsString().contains("ring-head"));
+            hub.showAction("n2", "sneezing…");
+            await().until(() -> stream.getContentAsString().matches("(?s).*sneezing.*\n\n"));
+
+            String message =
+                    stream.getContentAsString()
+                            .lines()
+                            .filter(line -> line.contains("sneezing"))
+                            .findFirst()
+                            .orElseThrow();
+            JsonNode delta = JsonMapper.shared().readTree(message.substring("data:".length()));
+            assertThat(delta.required("fragments").propertyNames())
+                    .contains("node-heads")
+                    .doesNotContain("ring-head", "ring-links", "console-node");
+        } finally {
+            hub.showAction("n2", "");
+            hub.closeStreams();
+        }
+    }
+
+    @Test
+    void equalFragmentsAreRenderedOnce() {
+        Map<String, Object> variables = Map.of("health", hub.moment().cluster().health());
+        String first =
+                renderer.render(List.of(new Fragment("parts/health", "sentence", variables)))
+                        .get("sentence");
+
+        assertThat(
+                        renderer.render(
+                                        List.of(
+                                                new Fragment(
+                                                        "parts/health",
+                                                        "sentence",
+                                                        Map.copyOf(variables))))
+                                .get("sentence"))
+                .contains("3 of 3 nodes up")
+                .isSameAs(first);
+    }
+
+    @Test
+    void theReleasedJsonHasNoFragments() throws Exception {
+        assertThat(JsonMapper.shared().readTree(body(get("/events/state"))).propertyNames())
+                .containsExactlyInAnyOrder("values", "samples", "marks", "timeline", "parts");
+    }
+
+    @Test
+    void aKeyStaysTextInFragments() throws Exception {
+        for (String page : List.of("live", "big-screen", "keys&list=true")) {
+            assertThat(fragments("key=<script>x&page=" + page).toString())
+                    .doesNotContain("<script>");
+        }
+        assertThat(fragments("key=<script>x&page=live").required("copies").asString())
+                .contains("&lt;script&gt;x");
+    }
+
+    @Test
+    void theTableHasTheKeysOfEachNode() throws Exception {
+        JsonNode live = fragments("page=live");
+
+        assertThat(live.required("stores").asString())
+                .containsPattern("(?s)class=\"shares\".*<span>\\d.*<progress");
+        assertThat(live.required("node-apis").asString()).contains("API of n1", "API of n3");
+    }
+}
