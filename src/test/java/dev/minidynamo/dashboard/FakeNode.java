@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -53,6 +54,9 @@ public final class FakeNode implements AutoCloseable {
     /** Whether it refuses requests for keys. */
     public volatile boolean refuses;
 
+    /** Requests for keys wait for this. */
+    volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
+
     volatile boolean hintsPaused;
     volatile String liveness = "UP";
 
@@ -67,7 +71,12 @@ public final class FakeNode implements AutoCloseable {
         server.createContext("/health", e -> answer(e, 200, "ok".getBytes(StandardCharsets.UTF_8)));
         server.createContext("/debug/status", e -> json(e, 200, status()));
         server.createContext("/debug/explain", e -> json(e, 200, explain(query(e).get("key"))));
-        server.createContext("/kv", this::kv);
+        server.createContext(
+                "/kv",
+                e -> {
+                    answering.join();
+                    kv(e);
+                });
         server.createContext("/admin", e -> json(e, 200, Map.of()));
         server.createContext(
                 "/admin/links",

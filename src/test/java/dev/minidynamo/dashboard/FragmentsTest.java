@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** The way from a sample to the HTML of an open page. */
 class FragmentsTest extends AbstractDashboardTest {
@@ -80,6 +82,21 @@ class FragmentsTest extends AbstractDashboardTest {
         } finally {
             hub.showAction("n2", "");
             hub.closeStreams();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aSlowCountDoesNotHoldBackTheStateOfTheNodes() throws Exception {
+        CompletableFuture<Void> answering = new CompletableFuture<>();
+        nodes.all().forEach(node -> node.answering = answering);
+        try {
+            JsonNode late = fragments("prefix=slow&page=keys&list=true");
+
+            assertThat(late.propertyNames()).containsExactly("cluster-health", "list-head");
+            assertThat(late.required("list-head").asString()).contains("data-outdated");
+        } finally {
+            answering.complete(null);
         }
     }
 
