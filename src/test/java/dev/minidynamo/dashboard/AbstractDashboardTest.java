@@ -33,7 +33,7 @@ import java.util.Set;
         classes = AbstractDashboardTest.Beans.class,
         properties = "dynamo.published=n1=localhost:9001,n3=localhost:9003")
 @AutoConfigureMockMvc
-abstract class AbstractDashboardTest {
+public abstract class AbstractDashboardTest {
 
     /** Three nodes that belong to nobody. */
     @EnableAutoConfiguration

@@ -203,19 +203,6 @@ class DashboardTableIT extends DashboardFixture {
     }
 
     @Test
-    void similarKeysLookDifferentAndASplitIsALineBetweenTheColumns() {
-        cluster.put("n1", "user/1001/profile", "Ann");
-        DashboardPage page = open("user/1001/profile", true);
-        seen(page.find("#copies [data-shown] th")).hasText("user/1001/profile");
-
-        page.find("#split").click();
-        seen(page.find(".node .side")).hasText(new String[] {"side 1", "side 2", "side 2"});
-        seen(page.find(".node[data-divided]")).hasAttribute("data-node", "n2");
-        page.find("#heal").click();
-        seen(page.find(".node[data-divided]")).hasCount(0);
-    }
-
-    @Test
     void compactRemovesTheDeadRecords() {
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "first");
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "second");

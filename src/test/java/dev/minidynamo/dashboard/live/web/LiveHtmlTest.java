@@ -1,0 +1,133 @@
+package dev.minidynamo.dashboard.live.web;
+
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.dashboard.AbstractDashboardTest;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.copies.SampleCopies;
+import dev.minidynamo.dashboard.live.ClusterView;
+import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.TrafficView;
+
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.parser.Parser;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** What the page Live says of a sample. */
+class LiveHtmlTest extends AbstractDashboardTest {
+
+    private static final long MINUTE = 60_000;
+
+    @Autowired private LiveFragments fragments;
+    @Autowired private FragmentRenderer renderer;
+
+    private Document page(ClusterSnapshot sample, EventTimeline.Event... events) {
+        TrafficView traffic = new TrafficView(true, "", "92", "3", "failing", "n1 refused");
+        Moment moment =
+                new Moment(
+                        sample,
+                        ClusterView.of(sample, Map.of()),
+                        traffic,
+                        List.of(events),
+                        0,
+                        false,
+                        NOW);
+        ConsoleFields none = JsonMapper.shared().readValue("{}", ConsoleFields.class);
+        String html = String.join("", renderer.render(fragments.at(moment, none)).values());
+        return Jsoup.parse(html, Parser.xmlParser()); // parts of tables stand outside of a table
+    }
+
+    @Test
+    void aDeadNodeHasItsOldCopyItsHintsAndARestartButton() {
+        SampleCopies copies =
+                new SampleCopies()
+                        .copy("lunch", "soup", MINUTE, "n2")
+                        .copy("lunch", "fish", 5_000, "n1", "n3")
+                        .hint("lunch", "fish", 5_000, "n1", "n2");
+        Document page = page(copies.in(SampleSnapshots.hinted(1, UP, DOWN, UP)));
+
+        assertThat(page.select("#headline").text())
+                .isEqualTo("n2 is down, but writes go on; n1 keeps 1 hint for n2.");
+        assertThat(page.select("#node-n2 .state b, .disc[data-node=n2] .word").eachText())
+                .containsExactly("down", "down");
+        assertThat(page.select("#node-n2 .asof").text()).isEqualTo("as of 14 s ago");
+        assertThat(page.select("#copies td").eachText())
+                .startsWith("fish hint for n2", "soup old", "fish");
+        assertThat(page.select(".hints [data-node=n2] .waiting").text())
+                .isEqualTo("1 waits for it on n1");
+        assertThat(page.select(".shares [data-differs]").eachAttr("data-node"))
+                .containsExactly("n2");
+        assertThat(page.select("#node-n2 button:not([disabled])").eachText())
+                .containsExactly("Restart", "Remove");
+        assertThat(page.select("#heal").text()).isEqualTo("Heal all1");
+    }
+
+    @Test
+    void whatWouldStopAllWritesAsksFirst() {
+        String asking = "form[data-confirm=true] button:not([disabled])";
+
+        assertThat(page(SampleSnapshots.healthy(3)).select(asking + ", [data-stops-writes=true]"))
+                .isEmpty();
+        Document page = page(SampleSnapshots.snapshot(UP, DOWN, UP));
+        assertThat(page.select(asking).eachAttr("aria-label"))
+                .contains("Kill n1", "Pause n3")
+                .doesNotContain("Restart n2");
+        assertThat(page.select("[data-stops-writes=true]").eachAttr("data-between"))
+                .containsExactly("n1 n3");
+    }
+
+    @Test
+    void aSplitIsALineBetweenTheColumnsAndCutsLinksOnTheRing() {
+        Document page = page(SampleSnapshots.cut(SampleSnapshots.healthy(3), "n1-n2", "n1-n3"));
+
+        assertThat(page.select(".node .side").eachText())
+                .containsExactly("side 1", "side 2", "side 2");
+        assertThat(page.select(".node[data-divided]").eachAttr("data-node")).containsExactly("n2");
+        assertThat(page.select(".link").eachAttr("data-state")).containsExactly("cut", "cut", "ok");
+        assertThat(page.select(".link-list [data-filled]").first().text())
+                .isEqualTo("n1 – n2 cut, ends in 21 s");
+        assertThat(page(SampleSnapshots.healthy(3)).select("[data-divided]")).isEmpty();
+    }
+
+    @Test
+    void similarKeysLookDifferent() {
+        SampleCopies copies =
+                new SampleCopies()
+                        .copy("user/1001/profile", "Ann", MINUTE, "n1")
+                        .copy("user/1002/profile", "Bob", MINUTE, "n1");
+
+        assertThat(page(copies.in(SampleSnapshots.healthy(3))).select("#copies th").eachText())
+                .containsExactly("user/1001/profile", "user/1002/profile");
+    }
+
+    @Test
+    void theLastThreeEventsAndTheCountsOfTheTrafficAreShown() {
+        EventTimeline.Event[] events =
+                IntStream.of(4, 3, 2, 1)
+                        .mapToObj(i ->
+                                new EventTimeline.Event(
+                                        i, NOW + i, "n1", "nodes", "told", "<b>" + i, 1))
+                        .toArray(EventTimeline.Event[]::new);
+        Document page = page(SampleSnapshots.healthy(3), events);
+
+        assertThat(page.select("#last-events .text").eachText())
+                .containsExactly("<b>4", "<b>3", "<b>2");
+        assertThat(page.select(".count bdi").eachText()).containsExactly("92", "3");
+    }
+}
