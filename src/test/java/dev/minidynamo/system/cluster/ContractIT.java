@@ -312,7 +312,9 @@ class ContractIT {
         for (Map<String, Object> parameter : parameters) {
             String name = String.valueOf(parameter.get("name"));
             Map<String, Object> schema = description.map(parameter, "schema");
-            String value = parameter == spoiled ? wrongValue(schema) : value(schema);
+            // A longer wait would only cost time.
+            String valid = name.equals("wait") ? "0" : value(schema);
+            String value = parameter == spoiled ? wrongValue(schema) : valid;
             boolean given =
                     parameter == spoiled
                             || Boolean.TRUE.equals(parameter.get("required"))
@@ -368,7 +370,8 @@ class ContractIT {
             return "neither";
         }
         return switch (String.valueOf(schema.get("type"))) {
-            case "integer" -> "0";
+            case "integer" ->
+                    String.valueOf(((Number) schema.getOrDefault("minimum", 1)).intValue() - 1);
             case "boolean" -> "maybe";
             default -> null;
         };
