@@ -527,7 +527,8 @@ class KeysPageIT {
         Download export = download(page.locator("#export"));
 
         String printed = command("export", "--url=" + cluster.url("n3"), "--prefix=user/1");
-        assertThat(export.suggestedFilename()).matches("keys-user-1-\\d{4}-\\d\\d-\\d\\d\\.jsonl");
+        assertThat(export.suggestedFilename())
+                .matches("keys-user-1-\\d{4}-\\d\\d-\\d\\d-without-n2\\.jsonl");
         assertThat(Files.readAllLines(export.path()))
                 .hasSize(300)
                 .isEqualTo(printed.lines().filter(line -> line.startsWith("{")).toList());
