@@ -19,9 +19,7 @@ public record ClusterView(
         List<NodeFigures> figures,
         List<LinkView> links) {
 
-    /**
-     * @param actionsInProgress by node, such as "killing…"
-     */
+    /** {@code actionsInProgress} has a text such as "killing…" for each node that has one. */
     public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
         long page =
                 snapshot.ring().fingerprint()
