@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.NodeHead;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** The way from a sample to the HTML of an open page. */
 class FragmentsTest extends AbstractDashboardTest {
@@ -98,6 +100,22 @@ class FragmentsTest extends AbstractDashboardTest {
         } finally {
             answering.complete(null);
         }
+    }
+
+    @Test
+    void pagesRenderSideBySide() {
+        List<NodeHead> heads = hub.moment().cluster().heads();
+        List<Fragment> different =
+                IntStream.range(0, 400)
+                        .mapToObj(i ->
+                                new Fragment(
+                                        "parts/ring",
+                                        "ring-legend",
+                                        Map.of("heads", heads, "page", i)))
+                        .toList();
+
+        assertThat(different.parallelStream().map(one -> renderer.render(List.of(one))).distinct())
+                .hasSize(1);
     }
 
     @Test

@@ -21,13 +21,13 @@ public final class FragmentRenderer {
     static final int MAX_KEPT = 128;
 
     private final ITemplateEngine engine;
-    private final ThymeleafEvaluationContext expressions;
+    private final ApplicationContext beans;
     private final ConcurrentLruCache<Fragment, String> rendered =
             new ConcurrentLruCache<>(MAX_KEPT, this::render);
 
     FragmentRenderer(ITemplateEngine engine, ApplicationContext beans) {
         this.engine = engine;
-        this.expressions = new ThymeleafEvaluationContext(beans, null);
+        this.beans = beans;
     }
 
     /** Returns the HTML by the ids of the fragments, in their order. */
@@ -39,6 +39,8 @@ public final class FragmentRenderer {
 
     private String render(Fragment fragment) {
         Context context = new Context(Locale.ROOT, fragment.variables());
+        // Each rendering needs its own, because Thymeleaf changes it.
+        ThymeleafEvaluationContext expressions = new ThymeleafEvaluationContext(beans, null);
         context.setVariable(
                 ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
                 expressions);
