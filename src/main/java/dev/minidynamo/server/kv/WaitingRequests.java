@@ -12,7 +12,6 @@ import dev.minidynamo.store.ports.Scheduler;
 import org.eclipse.jetty.http.HttpFields;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -34,7 +33,7 @@ final class WaitingRequests {
      * The answers for the outcomes of the current task, so that many clients share one page of
      * JSON.
      */
-    private final Map<ListOutcome, BufferedResponse> pages = new IdentityHashMap<>();
+    private final IdentityHashMap<ListOutcome, BufferedResponse> pages = new IdentityHashMap<>();
 
     WaitingRequests(
             QuorumCoordinator coordinator, Scheduler loop, KeyResponses responses, int maxWaiting) {
