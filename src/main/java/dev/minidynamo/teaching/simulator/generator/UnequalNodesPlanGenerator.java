@@ -143,7 +143,7 @@ public final class UnequalNodesPlanGenerator {
     /** Lists all keys while hints wait for full nodes. */
     private void addExports() {
         for (int i = 0; i < EXPORTS; i++) {
-            long at = BEGIN_MILLIS + random.nextInt(FLOW_MILLIS);
+            long at = (long) BEGIN_MILLIS + random.nextInt(FLOW_MILLIS);
             steps.add(
                     new PlanStep.Listing(
                             at,
