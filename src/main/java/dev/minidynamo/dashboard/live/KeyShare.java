@@ -31,8 +31,8 @@ public record KeyShare(String keys, @Nullable Integer percent) {
         if (!lag.behind() || lag.keys() == 0) {
             return new KeyShare(number, keys == 0 ? null : Integer.valueOf(100));
         }
-        long owned =
-                Math.max(Math.max(keys, lag.keys()), Math.min(snapshot.keys(), keys + lag.keys()));
+        // The missed writes may be of keys that the node has, or of new ones.
+        long owned = Math.clamp(snapshot.keys(), Math.max(keys, lag.keys()), keys + lag.keys());
         return new KeyShare(number, (int) (100 * (owned - lag.keys()) / owned));
     }
 
