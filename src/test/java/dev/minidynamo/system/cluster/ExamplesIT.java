@@ -23,7 +23,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
@@ -208,11 +207,7 @@ class ExamplesIT {
                 """
                         .formatted(recipes("java"));
         Path file = Files.writeString(folder.resolve("Sessions.java"), source);
-        // RestClient would prefer Jetty's client, whose threads keep the program from ending.
-        String libraries =
-                Stream.of(System.getProperty("runtime.libraries").split(File.pathSeparator))
-                        .filter(jar -> !jar.contains("jetty-"))
-                        .collect(Collectors.joining(File.pathSeparator));
+        String libraries = RealProcess.restClientLibraries();
         printsWhatItSays(
                 source,
                 RealProcess.java(),

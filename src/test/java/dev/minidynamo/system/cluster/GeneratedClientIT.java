@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Makes a client with the manual's command, and uses it. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the manual's commands are a shell's")
@@ -80,11 +78,7 @@ class GeneratedClientIT {
                     ManualCommands.block("sh generate")
                             .replace("http://localhost:9001", cluster.url("n1")));
             Files.writeString(folder.resolve("client/src/main/java/Use.java"), PROGRAM);
-            // RestClient would prefer Jetty's client, whose threads keep the program from ending.
-            String libraries =
-                    Stream.of(System.getProperty("runtime.libraries").split(File.pathSeparator))
-                            .filter(jar -> !jar.contains("jetty-"))
-                            .collect(Collectors.joining(File.pathSeparator));
+            String libraries = RealProcess.restClientLibraries();
 
             ManualCommands.type(
                     folder, "java -cp '" + libraries + "' client/src/main/java/Use.java >printed");
