@@ -12,7 +12,8 @@ from=$1 to=${2%/}
 
 # The copy gets its name, and its log the name kv, only when it is whole. So no node starts from what a kill leaves behind.
 mkdir -p "$(dirname "$to")"
-links=$(mktemp -d "$from/copying.XXXXXX") work=
+links=$(mktemp -d "$from/copying.XXXXXX")
+work=
 trap 'rm -rf "$links" "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 

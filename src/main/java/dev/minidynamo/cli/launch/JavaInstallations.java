@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds a Java that is new enough, for the jar and for the build.
+ * Finds an installed Java that is new enough. The jar and the Maven wrapper both use it.
  *
  * <p>{@code mvnw} runs this source file before anything is compiled. So it is written for Java 17,
  * and uses no other file and no library.

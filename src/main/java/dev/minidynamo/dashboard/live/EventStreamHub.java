@@ -138,7 +138,7 @@ public final class EventStreamHub {
                 "parts", new TreeMap<>(partVersions));
     }
 
-    /** Returns the whole state with all fragments, for a page whose event stream does not work. */
+    /** Returns the whole state with all fragments. A page polls this if its stream fails. */
     public JsonNode state(PageView view) {
         Message all = wholeState();
         return withFragments(all.body, view.fragmentsAt(Objects.requireNonNull(all.moment)));

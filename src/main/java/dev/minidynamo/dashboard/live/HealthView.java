@@ -5,7 +5,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 /**
  * What the pages say of the whole cluster.
  *
- * @param headlineBesideBars has no estimated percentage, for a page whose bars show a counted one
+ * @param headlineBesideBars omits the estimated progress, because the page Keys shows the exact one
  * @param announcement changes rarely, for screen readers
  * @param nodesFile how {@code nodes.json} differs from the ring; usually empty
  * @param faults the number of faults that <i>Heal all</i> would end; empty if there are none

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param place its disc and its arcs on the ring
  * @param word its condition, or the action in progress, such as "killing…"
- * @param detailBesideBars has no estimated percentage, for a page whose bars show a counted one
+ * @param detailBesideBars omits the estimated progress, because the page Keys shows the exact one
  * @param asOf the age of its last report, if it does not answer
  * @param side its side of a split, from 1; otherwise 0
  * @param divided whether its column is the first of another side

@@ -69,7 +69,7 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
         return "";
     }
 
-    /** Leaves out the estimated percentage, for a page whose bars show a counted one. */
+    /** Omits the estimated progress, because the page Keys shows the exact one. */
     private String remarkBesideBars() {
         String remark = remark();
         return remark.equals(percentCaughtUp()) ? "" : remark;

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 @RestController
 class KeysFragmentController {
 
-    /** A count that takes longer must not hide a fault. */
+    /** After this time, the page gets the state of the nodes without the list. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     private final EventStreamHub hub;

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Puts the whole page Live together, for its first load and for forms without JavaScript. */
+/**
+ * Builds the model of the whole page Live. Browsers get it on a load, and after a form without
+ * JavaScript.
+ */
 @Component
 class LivePage {
 
