@@ -101,6 +101,7 @@ class WaitingTest {
                 .isEqualTo(status);
 
         RawHttp.Kept unchanged = begin(node, target + "&wait=30", has(etag));
+        get(target, ""); // Ends after the first read of that client, which the jump would time out.
         node.advance(Duration.ofSeconds(30));
         RawHttp.Answer late = unchanged.answer(true);
         RawHttp.Kept waiting = begin(node, target + "&wait=60", has(etag));

@@ -145,6 +145,9 @@ class RestoreIT {
                     "{\"paused\":true}",
                     "Content-Type",
                     "application/json");
+            // If n1 did not know the clock of n2 yet, it would take no writes for ten seconds.
+            assertThat(cluster.send("DELETE", cluster.url("n1") + "/kv/first", null).statusCode())
+                    .isEqualTo(204);
             cluster.kill("n2");
             cluster.awaitDown("n1", "n2");
             List<String> keys = IntStream.range(10, 40).mapToObj(i -> "k/" + i).toList();
