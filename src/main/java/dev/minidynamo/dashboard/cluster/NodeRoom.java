@@ -4,17 +4,19 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.store.storage.StoreStatus;
 
 /** How full the memory for keys and the disk of a node are, by its last report. */
-public record NodeRoom(String memory, boolean memoryShort, String freeDisk, boolean diskShort) {
+public record NodeRoom(
+        String node, String memory, boolean memoryShort, String freeDisk, boolean diskShort) {
 
     public static NodeRoom of(NodeSnapshot node) {
         NodeReport report = node.report();
         return node.answering()
                 ? new NodeRoom(
+                        node.id(),
                         memory(report),
                         report.store().isMemoryShort(),
                         freeDisk(report),
                         node.condition() == NodeCondition.DISK_FULL)
-                : new NodeRoom(DisplayFormat.NONE, false, DisplayFormat.NONE, false);
+                : new NodeRoom(node.id(), DisplayFormat.NONE, false, DisplayFormat.NONE, false);
     }
 
     public static String memory(NodeReport report) {

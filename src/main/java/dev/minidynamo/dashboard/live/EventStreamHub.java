@@ -74,7 +74,6 @@ public final class EventStreamHub {
     private long lastVersion = System.currentTimeMillis();
 
     public EventStreamHub(ClusterPoller poller, EventTimeline timeline, TrafficGenerator traffic) {
-
         this.timeline = timeline;
         this.traffic = traffic;
         this.moment = momentOf(poller.snapshot());

@@ -123,9 +123,9 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
         return new KeyLabel(x, y, "M" + markX + " " + markY + "L" + x + " " + y);
     }
 
-    /** Returns the slot that determines the colour of a node. */
-    public int slot(String id) {
-        return nodes.stream().filter(node -> node.id().equals(id)).mapToInt(Node::slot).sum();
+    /** Returns the number of a node's colour in the style sheet. */
+    public int colour(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).mapToInt(Node::colour).sum();
     }
 
     /**

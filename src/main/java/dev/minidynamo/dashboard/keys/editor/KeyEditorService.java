@@ -112,8 +112,7 @@ public class KeyEditorService {
      * @param shown the {@link StoredKey#versions} that the page shows; null if it could not read
      *     them
      */
-    public List<NodeCopy> copies(EncodedKey key, @Nullable String shown) {
-        ClusterSnapshot snapshot = poller.snapshot();
+    public List<NodeCopy> copies(EncodedKey key, @Nullable String shown, ClusterSnapshot snapshot) {
         return NodeCopy.all(snapshot, compare(key, snapshot), shown);
     }
 

@@ -3,7 +3,6 @@ package dev.minidynamo.dashboard.keys.web;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.keys.KeyListService;
 import dev.minidynamo.dashboard.keys.KeysAddress;
-import dev.minidynamo.dashboard.keys.editor.KeyEditorService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
@@ -11,7 +10,6 @@ import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.server.config.Settings;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -37,8 +35,7 @@ class KeysFragmentController {
     private final FragmentRenderer renderer;
     private final KeysPageFrame frame;
     private final KeyListService lists;
-    private final KeyListModel listModel;
-    private final KeyEditorService editor;
+    private final KeysViews views;
     private final Settings settings;
 
     KeysFragmentController(
@@ -46,15 +43,13 @@ class KeysFragmentController {
             FragmentRenderer renderer,
             KeysPageFrame frame,
             KeyListService lists,
-            KeyListModel listModel,
-            KeyEditorService editor,
+            KeysViews views,
             Settings settings) {
         this.hub = hub;
         this.renderer = renderer;
         this.frame = frame;
         this.lists = lists;
-        this.listModel = listModel;
-        this.editor = editor;
+        this.views = views;
         this.settings = settings;
     }
 
@@ -135,24 +130,17 @@ class KeysFragmentController {
         }
 
         private List<Fragment> count(Moment moment) {
-            ModelMap model =
-                    frame.variables(moment)
-                            .addAllAttributes(
-                                    listModel.of(
-                                            address,
-                                            () -> lists.sharedCount(address, moment.snapshot())));
-            Fragment list = new Fragment("parts/key-list", "key-list", model);
+            KeyListView view =
+                    views.list(
+                            address, () -> lists.sharedCount(address, moment.snapshot()), moment);
+            Fragment list = view.asFragment(moment.cluster().heads(), settings.readOnly());
             EncodedKey key = address.key();
             if (key == null) {
                 return List.of(list);
             }
+            KeyCopiesView copies = views.copies(key, seen, moment);
             return List.of(
-                    list,
-                    new Fragment(
-                            "parts/keys",
-                            "key-copies",
-                            frame.variables(moment)
-                                    .addAttribute("copies", editor.copies(key, seen))));
+                    list, new Fragment("parts/keys", "key-copies", Map.of("copies", copies)));
         }
     }
 }

@@ -6,10 +6,8 @@ import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.bulk.KeyExport;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
-import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.dashboard.keys.KeyListService;
 import dev.minidynamo.dashboard.keys.KeyListing;
 import dev.minidynamo.dashboard.keys.KeyPart;
@@ -43,7 +41,6 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Controller;
-import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -58,7 +55,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.function.BiFunction;
 
 /**
  * Serves the page Keys, its forms and its downloads. A change that succeeds redirects to the page;
@@ -88,7 +84,7 @@ class KeysPageController {
     private final FolderDeletion folders;
     private final Uploads uploads;
     private final KeyJobs jobs;
-    private final KeyListModel listModel;
+    private final KeysViews views;
     private final KeysPageFrame frame;
 
     KeysPageController(
@@ -98,7 +94,7 @@ class KeysPageController {
             FolderDeletion folders,
             Uploads uploads,
             KeyJobs jobs,
-            KeyListModel listModel,
+            KeysViews views,
             KeysPageFrame frame) {
         this.keys = keys;
         this.editor = editor;
@@ -106,7 +102,7 @@ class KeysPageController {
         this.folders = folders;
         this.uploads = uploads;
         this.jobs = jobs;
-        this.listModel = listModel;
+        this.views = views;
         this.frame = frame;
     }
 
@@ -141,13 +137,19 @@ class KeysPageController {
     /** Returns the list, with a count that all visitors share. */
     @GetMapping("/keys/list")
     ModelAndView list() {
-        return withList("parts/key-list :: key-list", frame.address(), lists::sharedCount);
+        Moment moment = frame.moment();
+        KeysAddress address = frame.address();
+        KeyListView list =
+                views.list(address, () -> lists.sharedCount(address, moment.snapshot()), moment);
+        return frame.view("parts/key-list :: key-list", moment).addObject("list", list);
     }
 
     /** Renders the replicas of the selected key. */
     @GetMapping("/keys/copies")
     ModelAndView copies(@RequestParam(required = false) @Nullable String seen) {
-        return withCopies(frame.view("parts/keys"), frame.address().key(), seen);
+        Moment moment = frame.moment();
+        return frame.view("parts/keys", moment)
+                .addObject("copies", copiesOf(frame.address().key(), seen, moment));
     }
 
     /** Takes the result of an import or a deletion off the list, for all visitors. */
@@ -322,37 +324,38 @@ class KeysPageController {
     }
 
     private ModelAndView page(KeysAddress address, @Nullable StoredKey stored) {
-        EncodedKey key = address.key();
-        ModelAndView page = withList("keys", address, lists::count);
-        if (page.getModel().get("listing") instanceof KeyListing listing
-                && address.hasKeyOnLaterPage(listing)) {
-            page = withList("keys", address.atKey(), lists::count);
+        Moment moment = frame.moment();
+        KeyListView list = count(address, moment);
+        if (list.listing() instanceof KeyListing listing && address.hasKeyOnLaterPage(listing)) {
+            list = count(address.atKey(), moment);
         }
-        page.addObject("keyParts", key == null ? null : KeyPart.of(key))
-                .addObject("stored", stored);
+        EncodedKey key = address.key();
+        String seen = stored == null ? null : stored.versions();
+        ModelAndView page =
+                frame.view("keys", moment)
+                        .addObject("address", list.address())
+                        .addObject("list", list)
+                        .addObject("keyParts", key == null ? null : KeyPart.of(key))
+                        .addObject("stored", stored)
+                        .addObject("copies", copiesOf(key, seen, moment));
         if (address.view() == KeysAddress.View.DELETE_FOLDER
-                && page.getModel().get("listing") instanceof KeyListing listing) {
+                && list.listing() instanceof KeyListing listing) {
             try {
                 page.addObject("toDelete", folders.count(address.prefix(), listing));
             } catch (KeysException e) {
                 page.addObject("notice", new Notice(false, e.sentence()));
             }
         }
-        return withCopies(page, key, stored == null ? null : stored.versions());
+        return page;
     }
 
-    private ModelAndView withList(
-            String template,
-            KeysAddress address,
-            BiFunction<KeysAddress, ClusterSnapshot, Count> counter) {
-        Moment moment = frame.moment();
-        ModelMap list = listModel.of(address, () -> counter.apply(address, moment.snapshot()));
-        return frame.view(template, moment).addAllObjects(list);
+    private KeyListView count(KeysAddress address, Moment moment) {
+        return views.list(address, () -> lists.count(address, moment.snapshot()), moment);
     }
 
-    private ModelAndView withCopies(
-            ModelAndView page, @Nullable EncodedKey key, @Nullable String seen) {
-        return page.addObject("copies", key == null ? null : editor.copies(key, seen));
+    private @Nullable KeyCopiesView copiesOf(
+            @Nullable EncodedKey key, @Nullable String seen, Moment moment) {
+        return key == null ? null : views.copies(key, seen, moment);
     }
 
     /** Sends a value as a file. Its own type is left out, so that no browser shows or runs it. */

@@ -1,9 +1,7 @@
 package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
@@ -17,7 +15,6 @@ import jakarta.servlet.http.Part;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
-import org.springframework.ui.ModelMap;
 import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.support.RequestContextUtils;
@@ -39,7 +36,6 @@ class KeysPageFrame {
     private final HttpServletRequest request;
 
     KeysPageFrame(EventStreamHub hub, Settings settings, HttpServletRequest request) {
-
         this.hub = hub;
         this.settings = settings;
         this.request = request;
@@ -53,25 +49,17 @@ class KeysPageFrame {
         return view(template, moment());
     }
 
+    /** Returns a view with what all templates of the page may use. */
     ModelAndView view(String template, Moment moment) {
-        return new ModelAndView(template, variables(moment))
+        return new ModelAndView(template)
+                .addObject("readOnly", settings.readOnly())
                 .addObject("moment", moment)
+                .addObject("health", moment.cluster().health())
+                .addObject("heads", moment.cluster().heads())
+                .addObject("config", moment.snapshot().config())
+                .addObject("words", new DisplayFormat())
+                .addObject("now", System.currentTimeMillis())
                 .addObject("newJobId", UUID.randomUUID().toString());
-    }
-
-    /** Returns what all templates of the page may use. */
-    ModelMap variables(Moment moment) {
-        ClusterSnapshot snapshot = moment.snapshot();
-        return new ModelMap("readOnly", settings.readOnly())
-                .addAttribute("health", moment.cluster().health())
-                .addAttribute("heads", moment.cluster().heads())
-                .addAttribute("cluster", moment.cluster())
-                .addAttribute("ring", moment.cluster().ring())
-                .addAttribute("config", snapshot.config())
-                .addAttribute("nodes", snapshot.nodes())
-                .addAttribute("rooms", snapshot.nodes().stream().map(NodeRoom::of).toList())
-                .addAttribute("words", new DisplayFormat())
-                .addAttribute("now", System.currentTimeMillis());
     }
 
     /** Returns the address of the current request; see {@link KeysAddress#parse}. */
