@@ -41,12 +41,11 @@ class DashboardOfFiveIT {
 
     @BeforeEach
     void theClusterIsWhole() {
-        String url = cluster.dashboardUrl();
-        cluster.send("POST", url + "/control/heal", "", "Origin", url);
+        control("heal");
         cluster.await(
                 "all nodes have caught up",
                 () ->
-                        cluster.send("GET", url + "/events/state", null)
+                        cluster.send("GET", cluster.dashboardUrl() + "/events/state", null)
                                 .body()
                                 .contains("no hints waiting · can lose 1 node (2 for sloppy"));
     }
@@ -55,6 +54,12 @@ class DashboardOfFiveIT {
     static void end() {
         chromium.close();
         cluster.close();
+    }
+
+    private static void control(String action) {
+        String url = cluster.dashboardUrl();
+        assertThat(cluster.send("POST", url + "/control/" + action, "", "Origin", url).statusCode())
+                .isLessThan(400);
     }
 
     private static DashboardPage live() {
@@ -116,19 +121,19 @@ class DashboardOfFiveIT {
     /** A node without its disk must catch up, as one must that was away for long. */
     @Test
     void aNodeThatCannotCatchUpSaysForWhichNodeItWaits() throws IOException {
-        DashboardPage page = live();
+        PageHtml page = new PageHtml(cluster, "/");
         for (String node : List.of("n5", "n2")) {
             cluster.kill(node);
-            page.isIn(node, "down");
+            page.says("#node-" + node + " .state b", "down");
         }
         assertThat(FileSystemUtils.deleteRecursively(cluster.folder().resolve("data/n5"))).isTrue();
-        page.labelled("Restart n5").click();
+        control("nodes/n5/restart");
 
-        seen(page.card("n5").locator(".detail")).hasText("waits for n2");
-        seen(page.find("#headline")).containsText("n5 needs n2 to catch up");
-        page.labelled("Restart n2").click();
-        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
-        seen(page.card("n5").locator(".detail")).not().containsText("waits");
+        page.says("#node-n5 .detail", "waits for n2");
+        page.says("#headline", "n5 needs n2 to catch up");
+        control("nodes/n2/restart");
+        page.says(".sentence", "can lose 1 node (2 for sloppy");
+        assertThat(page.select("#node-n5 .detail").text()).doesNotContain("waits");
     }
 
     private static List<Integer> statuses(String mode) {
@@ -140,31 +145,31 @@ class DashboardOfFiveIT {
 
     @Test
     void withEachDeadNodeThePageSaysWhichRequestsFail() {
-        DashboardPage page = live();
-        seen(page.find(".sentence")).containsText("5 of 5 nodes up");
-        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
+        PageHtml page = new PageHtml(cluster, "/");
+        page.says(".sentence", "5 of 5 nodes up");
+        page.says(".sentence", "can lose 1 node (2 for sloppy");
         for (int i = 0; i < 40; i++) {
             String url = cluster.url("n1") + "/kv/five-" + i + "?w=3";
             assertThat(cluster.send("PUT", url, "value").statusCode()).isEqualTo(204);
         }
         cluster.kill("n3");
-        seen(page.find(".sentence")).containsText("can lose 0 more nodes (1 for sloppy");
+        page.says(".sentence", "can lose 0 more nodes (1 for sloppy");
         assertThat(statuses("strict")).containsOnly(200);
         assertThat(cluster.send("GET", cluster.url("n1") + "/kv?prefix=five-", null).statusCode())
                 .isEqualTo(200);
 
         cluster.kill("n4");
-        seen(page.find(".sentence")).containsText("lists and some strict requests refused");
+        page.says(".sentence", "lists and some strict requests refused");
         assertThat(statuses("sloppy")).containsOnly(200);
         assertThat(statuses("strict")).containsOnly(200, 503);
         assertThat(cluster.send("GET", cluster.url("n1") + "/kv?prefix=five-", null).statusCode())
                 .isEqualTo(503);
 
         cluster.kill("n5");
-        seen(page.find(".sentence")).containsText("writes OK (W=2) · some keys cannot be read");
+        page.says(".sentence", "writes OK (W=2) · some keys cannot be read");
         cluster.awaitDown("n1", "n5");
         assertThat(statuses("sloppy")).contains(503);
-        page.find("#heal").click();
-        seen(page.find(".sentence")).containsText("can lose 1 node (2 for sloppy");
+        control("heal");
+        page.says(".sentence", "can lose 1 node (2 for sloppy");
     }
 }

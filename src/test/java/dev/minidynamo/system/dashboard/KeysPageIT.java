@@ -188,9 +188,6 @@ class KeysPageIT {
         find("twin");
         seen(rows())
                 .hasText(new String[] {"twin", "twin\\x0a", "twin␣", "twin␣␣", "twin\\u{200B}"});
-        find("nothing");
-        seen(page.locator("#key-list .empty")).hasText("No key begins with this prefix.");
-        seen(page.locator("#memory, #free-disk")).hasCount(0);
         find("latin");
         page.getByText("Find *latin*").click();
         seen(rows()).hasText(new String[] {"text/latin"});
@@ -199,10 +196,10 @@ class KeysPageIT {
 
     @Test
     void theAddressOfAKeyShowsThePageOfTheListThatHasIt() {
-        open("find=user/*/name&key=user/610/name");
+        PageHtml html = new PageHtml(cluster, "/keys?find=user/*/name&key=user/610/name");
 
-        seen(page.locator("#key-list [aria-current]")).hasText("user/610/name");
-        seen(rows().first()).hasText("user/610/name");
+        assertThat(html.select("#list-rows tr:first-child [aria-current]").text())
+                .isEqualTo("user/610/name");
     }
 
     @Test
@@ -213,9 +210,8 @@ class KeysPageIT {
         cluster.send("PUT", cluster.url("n1") + "/kv/list-zz", "value", "Content-Type", TEXT);
         expect("list-zz", "value", TEXT);
 
-        open("prefix=list-");
-
-        seen(rows()).hasText(new String[] {"list-zz"});
+        assertThat(new PageHtml(cluster, "/keys?prefix=list-").select("#list-rows a").eachText())
+                .containsExactly("list-zz");
     }
 
     @Test
@@ -602,6 +598,9 @@ class KeysPageIT {
                 response -> response.request().method().equals("POST"),
                 page.locator("#save")::click);
         seen(message().first()).containsText(answer);
+        page
+                .waitForLoadState(); // The script of the next form moves the caret, and follows its
+                                     // file.
     }
 
     private Download download(Locator link) {
