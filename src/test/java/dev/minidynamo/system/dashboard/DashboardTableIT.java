@@ -121,6 +121,8 @@ class DashboardTableIT extends DashboardFixture {
         onFirstScreen(page.find("#copies .others"), keys - 8 + " more keys");
         page.page().setViewportSize(1024, 768);
         onFirstScreen(page.find(".disks [data-node=n1]"), "still on its disk");
+        page.page().setViewportSize(1366, 680);
+        onFirstScreen(page.find(".disks [data-node=n2] .size"), "records");
         page.page().setViewportSize(360, 740);
         onFirstScreen(page.card("n3"), "up");
 
