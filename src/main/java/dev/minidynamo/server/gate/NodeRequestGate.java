@@ -197,8 +197,7 @@ public final class NodeRequestGate extends RequestGate {
                     routeLimits.responseBudget().newReservation();
             if (reservation.growTo(body.capacity())) {
                 // Jetty adds a Content-Length if the first write is the last. A 304 must have none:
-                // 0 means an
-                // empty value, and OkHttp would wait for any other number of bytes.
+                // 0 means an empty value, and OkHttp would wait for any other number of bytes.
                 boolean last = response.getStatus() != HttpStatus.NOT_MODIFIED_304;
                 response.write(last, body, Callback.from(reservation::release, callback));
             } else {

@@ -598,9 +598,8 @@ class KeysPageIT {
                 response -> response.request().method().equals("POST"),
                 page.locator("#save")::click);
         seen(message().first()).containsText(answer);
-        page
-                .waitForLoadState(); // The script of the next form moves the caret, and follows its
-                                     // file.
+        // The script of the next form moves the caret, and follows its file.
+        page.waitForLoadState();
     }
 
     private Download download(Locator link) {

@@ -9,7 +9,6 @@ import dev.minidynamo.client.bulk.KeyExport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeyListService;
-import dev.minidynamo.dashboard.keys.KeyListing;
 import dev.minidynamo.dashboard.keys.KeyPart;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.KeysException;
@@ -326,7 +325,7 @@ class KeysPageController {
     private ModelAndView page(KeysAddress address, @Nullable StoredKey stored) {
         Moment moment = frame.moment();
         KeyListView list = count(address, moment);
-        if (list.listing() instanceof KeyListing listing && address.hasKeyOnLaterPage(listing)) {
+        if (list.listing() != null && address.hasKeyOnLaterPage(list.listing())) {
             list = count(address.atKey(), moment);
         }
         EncodedKey key = address.key();
@@ -338,10 +337,9 @@ class KeysPageController {
                         .addObject("keyParts", key == null ? null : KeyPart.of(key))
                         .addObject("stored", stored)
                         .addObject("copies", copiesOf(key, seen, moment));
-        if (address.view() == KeysAddress.View.DELETE_FOLDER
-                && list.listing() instanceof KeyListing listing) {
+        if (address.view() == KeysAddress.View.DELETE_FOLDER && list.listing() != null) {
             try {
-                page.addObject("toDelete", folders.count(address.prefix(), listing));
+                page.addObject("toDelete", folders.count(address.prefix(), list.listing()));
             } catch (KeysException e) {
                 page.addObject("notice", new Notice(false, e.sentence()));
             }
