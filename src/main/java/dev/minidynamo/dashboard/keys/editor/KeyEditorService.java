@@ -113,7 +113,7 @@ public class KeyEditorService {
      *     them
      */
     public List<NodeCopy> copies(EncodedKey key, @Nullable String shown, ClusterSnapshot snapshot) {
-        return NodeCopy.all(snapshot, compare(key, snapshot), shown);
+        return NodeCopy.all(compare(key, snapshot), shown);
     }
 
     /**

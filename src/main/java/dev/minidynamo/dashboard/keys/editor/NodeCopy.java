@@ -1,10 +1,7 @@
 package dev.minidynamo.dashboard.keys.editor;
 
 import dev.minidynamo.api.CellPreview;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.live.ValueLabel;
@@ -25,7 +22,6 @@ import java.util.stream.Collectors;
  */
 public record NodeCopy(
         String node,
-        NodeCondition condition,
         boolean owner,
         String state,
         List<ValueLabel> values,
@@ -36,16 +32,11 @@ public record NodeCopy(
 
     public record KeptHint(String target, List<ValueLabel> values) {}
 
-    static List<NodeCopy> all(
-            ClusterSnapshot snapshot, KeyCopyComparison key, @Nullable String shown) {
-        return key.holdings().stream().map(holding -> of(snapshot, key, holding, shown)).toList();
+    static List<NodeCopy> all(KeyCopyComparison key, @Nullable String shown) {
+        return key.holdings().stream().map(holding -> of(key, holding, shown)).toList();
     }
 
-    private static NodeCopy of(
-            ClusterSnapshot snapshot,
-            KeyCopyComparison key,
-            Holding holding,
-            @Nullable String shown) {
+    private static NodeCopy of(KeyCopyComparison key, Holding holding, @Nullable String shown) {
         String node = holding.node().value();
         CellPreview copy = holding.copy();
         List<String> keepers =
@@ -57,7 +48,6 @@ public record NodeCopy(
                         .toList();
         return new NodeCopy(
                 node,
-                snapshot.node(node).map(NodeSnapshot::condition).orElse(NodeCondition.UNKNOWN),
                 key.owners().contains(holding.node()),
                 holding.state().name().toLowerCase(Locale.ROOT),
                 copy == null ? List.of() : labels(copy, shown),
