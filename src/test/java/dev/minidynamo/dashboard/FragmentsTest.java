@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.NodeHead;
 
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -104,14 +104,12 @@ class FragmentsTest extends AbstractDashboardTest {
 
     @Test
     void pagesRenderSideBySide() {
+        record Legend(List<NodeHead> heads, int page) {}
         List<NodeHead> heads = hub.moment().cluster().heads();
         List<Fragment> different =
                 IntStream.range(0, 400)
                         .mapToObj(i ->
-                                new Fragment(
-                                        "parts/ring",
-                                        "ring-legend",
-                                        Map.of("heads", heads, "page", i)))
+                                new Fragment("parts/ring", "ring-legend", new Legend(heads, i)))
                         .toList();
 
         assertThat(different.parallelStream().map(one -> renderer.render(List.of(one))).distinct())
@@ -120,9 +118,13 @@ class FragmentsTest extends AbstractDashboardTest {
 
     @Test
     void equalFragmentsAreRenderedOnce() {
-        Map<String, Object> variables = Map.of("health", hub.moment().cluster().health());
+        record Sentence(HealthView health) {}
+        HealthView health = hub.moment().cluster().health();
         String first =
-                renderer.render(List.of(new Fragment("parts/health", "sentence", variables)))
+                renderer.render(
+                                List.of(
+                                        new Fragment(
+                                                "parts/health", "sentence", new Sentence(health))))
                         .get("sentence");
 
         assertThat(
@@ -131,7 +133,7 @@ class FragmentsTest extends AbstractDashboardTest {
                                                 new Fragment(
                                                         "parts/health",
                                                         "sentence",
-                                                        Map.copyOf(variables))))
+                                                        new Sentence(health))))
                                 .get("sentence"))
                 .contains("3 of 3 nodes up")
                 .isSameAs(first);

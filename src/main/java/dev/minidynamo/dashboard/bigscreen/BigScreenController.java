@@ -13,6 +13,7 @@ import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
@@ -45,6 +46,18 @@ public class BigScreenController {
     private static final Set<String> OPERATIONS = Set.of("get", "put", "delete");
 
     private static final DisplayFormat WORDS = new DisplayFormat();
+
+    record Headline(BigScreen screen, HealthView health) {}
+
+    record Announcement(HealthView health) {}
+
+    record Nodes(BigScreen screen, List<List<ScreenNode>> sides, boolean readOnly) {}
+
+    record Answers(BigScreen screen, DisplayFormat words, long now) {}
+
+    record Choices(ConsoleChoices choices) {}
+
+    record Actions(HealthView health, TrafficView traffic, boolean readOnly) {}
 
     private final ClusterPoller poller;
     private final EventStreamHub hub;
@@ -116,31 +129,16 @@ public class BigScreenController {
                 screen.answers().stream().anyMatch(answer -> answer.kept().expiresAtMillis() > 0);
         long now = countsDown ? System.currentTimeMillis() : 0;
         return List.of(
-                new Fragment(PAGE, "headline", Map.of("screen", screen, "health", health)),
-                new Fragment(PAGE, "announcement", Map.of("health", health)),
+                new Fragment(PAGE, "headline", new Headline(screen, health)),
+                new Fragment(PAGE, "announcement", new Announcement(health)),
                 new Fragment(
                         PAGE,
                         "nodes",
-                        Map.of(
-                                "screen",
-                                screen,
-                                "sides",
-                                ScreenNode.sides(screen, moment.cluster()),
-                                "readOnly",
-                                readOnly)),
-                new Fragment(PAGE, "answers", Map.of("screen", screen, "words", WORDS, "now", now)),
-                new Fragment(PAGE, "console-node", Map.of("choices", choices)),
-                new Fragment(PAGE, "console-mode", Map.of("choices", choices)),
-                new Fragment(
-                        PAGE,
-                        "actions",
-                        Map.of(
-                                "health",
-                                health,
-                                "traffic",
-                                moment.traffic(),
-                                "readOnly",
-                                readOnly)));
+                        new Nodes(screen, ScreenNode.sides(screen, moment.cluster()), readOnly)),
+                new Fragment(PAGE, "answers", new Answers(screen, WORDS, now)),
+                new Fragment(PAGE, "console-node", new Choices(choices)),
+                new Fragment(PAGE, "console-mode", new Choices(choices)),
+                new Fragment(PAGE, "actions", new Actions(health, moment.traffic(), readOnly)));
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */

@@ -1,5 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
+import org.springframework.util.ReflectionUtils;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,14 +12,23 @@ import java.util.Map;
  * A part of a page that changes by itself.
  *
  * @param id the id of its element, and its name in the template
- * @param variables all that it shows, so equal fragments have the same HTML
+ * @param model all that it shows, so equal fragments have the same HTML. Each component of this
+ *     record is a variable of the template
  */
-public record Fragment(String template, String id, Map<String, Object> variables) {
+public record Fragment(String template, String id, Record model) {
 
-    /** Returns the variables with which a whole page shows these fragments. */
+    /** Returns the variables with which a template shows these fragments. */
     public static Map<String, Object> variablesOf(List<Fragment> fragments) {
-        Map<String, Object> all = new HashMap<>();
-        fragments.forEach(fragment -> all.putAll(fragment.variables));
-        return all;
+        Map<String, Object> variables = new HashMap<>();
+        for (Fragment fragment : fragments) {
+            for (RecordComponent component : fragment.model.getClass().getRecordComponents()) {
+                Method accessor = component.getAccessor();
+                ReflectionUtils.makeAccessible(accessor);
+                variables.put(
+                        component.getName(),
+                        ReflectionUtils.invokeMethod(accessor, fragment.model));
+            }
+        }
+        return variables;
     }
 }

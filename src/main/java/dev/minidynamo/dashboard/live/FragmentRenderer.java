@@ -17,7 +17,7 @@ import java.util.Set;
 @Component
 public final class FragmentRenderer {
 
-    /** Bounds the memory. A page has at most twenty fragments, and few differ between pages. */
+    /** Bounds the memory. A page has at most thirty fragments, and few differ between pages. */
     static final int MAX_KEPT = 128;
 
     private final ITemplateEngine engine;
@@ -38,7 +38,7 @@ public final class FragmentRenderer {
     }
 
     private String render(Fragment fragment) {
-        Context context = new Context(Locale.ROOT, fragment.variables());
+        Context context = new Context(Locale.ROOT, Fragment.variablesOf(List.of(fragment)));
         // Each rendering needs its own, because Thymeleaf changes it.
         ThymeleafEvaluationContext expressions = new ThymeleafEvaluationContext(beans, null);
         context.setVariable(

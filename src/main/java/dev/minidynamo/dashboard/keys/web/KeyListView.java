@@ -16,7 +16,6 @@ import dev.minidynamo.dashboard.live.NodeHead;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +53,8 @@ public record KeyListView(
         }
     }
 
+    record Table(KeyListView list, List<NodeHead> heads, boolean readOnly) {}
+
     /** Shows what the counter returns, or the {@link KeysException} that it throws. */
     static KeyListView of(
             KeysAddress address, Supplier<Count> counter, Moment moment, List<Job> jobs) {
@@ -81,10 +82,7 @@ public record KeyListView(
     }
 
     Fragment asFragment(List<NodeHead> heads, boolean readOnly) {
-        return new Fragment(
-                "parts/key-list",
-                "key-list",
-                Map.of("list", this, "heads", heads, "readOnly", readOnly));
+        return new Fragment("parts/key-list", "key-list", new Table(this, heads, readOnly));
     }
 
     public List<KeyPart> prefixParts() {

@@ -6,7 +6,9 @@ import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.server.config.Settings;
 
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,12 @@ class KeysFragmentController {
 
     /** After this time, the page gets the state of the nodes without the list. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(3);
+
+    record Health(HealthView health, String address, boolean readOnly) {}
+
+    record ListHead(List<NodeHead> heads, String address, boolean outdated, boolean readOnly) {}
+
+    record Copies(KeyCopiesView copies) {}
 
     private final EventStreamHub hub;
     private final FragmentRenderer renderer;
@@ -77,13 +85,7 @@ class KeysFragmentController {
         return new Fragment(
                 "parts/keys",
                 "cluster-health",
-                Map.of(
-                        "health",
-                        moment.cluster().health(),
-                        "address",
-                        address,
-                        "readOnly",
-                        settings.readOnly()));
+                new Health(moment.cluster().health(), address, settings.readOnly()));
     }
 
     /** One open list. The nodes work on at most one of its counts at a time. */
@@ -117,14 +119,10 @@ class KeysFragmentController {
                     new Fragment(
                             "parts/key-list",
                             "list-head",
-                            Map.of(
-                                    "heads",
+                            new ListHead(
                                     moment.cluster().heads(),
-                                    "address",
                                     address.toString(),
-                                    "outdated",
                                     list.isEmpty(),
-                                    "readOnly",
                                     settings.readOnly())));
             return renderer.render(all);
         }
@@ -139,8 +137,7 @@ class KeysFragmentController {
                 return List.of(list);
             }
             KeyCopiesView copies = views.copies(key, seen, moment);
-            return List.of(
-                    list, new Fragment("parts/keys", "key-copies", Map.of("copies", copies)));
+            return List.of(list, new Fragment("parts/keys", "key-copies", new Copies(copies)));
         }
     }
 }

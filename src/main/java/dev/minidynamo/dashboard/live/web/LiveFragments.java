@@ -8,11 +8,15 @@ import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
+import dev.minidynamo.dashboard.live.HealthView;
+import dev.minidynamo.dashboard.live.HintsAndDiskColumn;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
+import dev.minidynamo.dashboard.live.LinkView;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
@@ -20,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 import java.util.List;
-import java.util.Map;
 
-/** The parts of the page Live that change with the cluster. */
+/** The parts of the page Live that change with the cluster, and the record that each one shows. */
 @Component
 class LiveFragments {
 
@@ -33,6 +36,48 @@ class LiveFragments {
 
     /** Where a visitor reaches a node. */
     public record NodeAddress(String node, String published, String url) {}
+
+    record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
+
+    record Health(HealthView health) {}
+
+    record RingHead(RingGeometry ring, boolean readOnly) {}
+
+    record RingNodes(List<NodeHead> heads) {}
+
+    record RingLinks(List<LinkView> links) {}
+
+    record RingDiscs(List<NodeHead> heads, RingGeometry ring) {}
+
+    record KeyOnRing(
+            KeyCopiesTable.RingKey ringKey,
+            List<KeyCopiesTable.Delivery> deliveries,
+            RingGeometry ring) {}
+
+    record Walk(KeyCopiesTable.RingKey ringKey, RingGeometry ring) {}
+
+    record LookupOffer(KeyCopiesTable.RingKey ringKey) {}
+
+    record Copies(KeyCopiesTable.Rows rows) {}
+
+    record Stores(List<HintsAndDiskColumn> columns, RingGeometry ring, boolean readOnly) {}
+
+    record Heads(List<NodeHead> heads, boolean readOnly) {}
+
+    record Figures(
+            List<NodeFigures> figures,
+            List<NodeFigures.Figure> figureRows,
+            List<NodeAddress> addresses) {}
+
+    record Apis(List<NodeAddress> addresses) {}
+
+    record Links(List<LinkView> links, RingGeometry ring, boolean readOnly) {}
+
+    record LastEvents(List<EventTimeline.Event> lastEvents, DisplayFormat words) {}
+
+    record Choices(ConsoleChoices choices) {}
+
+    record Buttons(boolean storeIsEmpty) {}
 
     private final ClusterPoller poller;
     private final ConsoleService console;
@@ -69,64 +114,36 @@ class LiveFragments {
                         .map(id -> new NodeAddress(id, console.published(id), console.url(id)))
                         .toList();
         List<EventTimeline.Event> lastEvents = moment.events().stream().limit(LAST_EVENTS).toList();
+        HealthView health = cluster.health();
+        List<NodeHead> heads = cluster.heads();
         return List.of(
                 new Fragment(
                         "parts/health",
                         "health",
-                        Map.of(
-                                "health",
-                                cluster.health(),
-                                "traffic",
-                                moment.traffic(),
-                                "readOnly",
-                                readOnly)),
-                new Fragment("parts/health", "nodes-file", Map.of("health", cluster.health())),
-                new Fragment("parts/health", "sentence", Map.of("health", cluster.health())),
-                new Fragment("parts/ring", "ring-head", Map.of("ring", ring, "readOnly", readOnly)),
-                new Fragment("parts/ring", "ring-nodes", Map.of("heads", cluster.heads())),
-                new Fragment("parts/ring", "ring-links", Map.of("links", cluster.links())),
+                        new HealthBar(health, moment.traffic(), readOnly)),
+                new Fragment("parts/health", "nodes-file", new Health(health)),
+                new Fragment("parts/health", "sentence", new Health(health)),
+                new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
+                new Fragment("parts/ring", "ring-nodes", new RingNodes(heads)),
+                new Fragment("parts/ring", "ring-links", new RingLinks(cluster.links())),
+                new Fragment("parts/ring", "ring-discs", new RingDiscs(heads, ring)),
+                new Fragment("parts/ring", "ring-legend", new RingNodes(heads)),
                 new Fragment(
-                        "parts/ring", "ring-discs", Map.of("heads", cluster.heads(), "ring", ring)),
-                new Fragment("parts/ring", "ring-legend", Map.of("heads", cluster.heads())),
-                new Fragment(
-                        "parts/live",
-                        "ring-key",
-                        Map.of("ringKey", ringKey, "deliveries", table.deliveries(), "ring", ring)),
-                new Fragment("parts/live", "walk", Map.of("ringKey", ringKey, "ring", ring)),
-                new Fragment("parts/live", "lookup-offer", Map.of("ringKey", ringKey)),
-                new Fragment("parts/live", "copies", Map.of("rows", table.body())),
-                new Fragment(
-                        "parts/live",
-                        "stores",
-                        Map.of("columns", table.columns(), "ring", ring, "readOnly", readOnly)),
-                new Fragment(
-                        "parts/nodes",
-                        "node-heads",
-                        Map.of("heads", cluster.heads(), "readOnly", readOnly)),
+                        "parts/live", "ring-key", new KeyOnRing(ringKey, table.deliveries(), ring)),
+                new Fragment("parts/live", "walk", new Walk(ringKey, ring)),
+                new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
+                new Fragment("parts/live", "copies", new Copies(table.body())),
+                new Fragment("parts/live", "stores", new Stores(table.columns(), ring, readOnly)),
+                new Fragment("parts/nodes", "node-heads", new Heads(heads, readOnly)),
                 new Fragment(
                         "parts/nodes",
                         "node-figures",
-                        Map.of(
-                                "figures",
-                                cluster.figures(),
-                                "figureRows",
-                                NodeFigures.Figure.rows(),
-                                "addresses",
-                                addresses)),
-                new Fragment("parts/nodes", "node-apis", Map.of("addresses", addresses)),
-                new Fragment(
-                        "parts/links",
-                        "links",
-                        Map.of("links", cluster.links(), "ring", ring, "readOnly", readOnly)),
-                new Fragment(
-                        "parts/timeline",
-                        "last-events",
-                        Map.of("lastEvents", lastEvents, "words", WORDS)),
-                new Fragment("parts/console", "console-node", Map.of("choices", choices)),
-                new Fragment("parts/console", "console-mode", Map.of("choices", choices)),
-                new Fragment(
-                        "parts/console",
-                        "console-buttons",
-                        Map.of("storeIsEmpty", moment.empty())));
+                        new Figures(cluster.figures(), NodeFigures.Figure.rows(), addresses)),
+                new Fragment("parts/nodes", "node-apis", new Apis(addresses)),
+                new Fragment("parts/links", "links", new Links(cluster.links(), ring, readOnly)),
+                new Fragment("parts/timeline", "last-events", new LastEvents(lastEvents, WORDS)),
+                new Fragment("parts/console", "console-node", new Choices(choices)),
+                new Fragment("parts/console", "console-mode", new Choices(choices)),
+                new Fragment("parts/console", "console-buttons", new Buttons(moment.empty())));
     }
 }
