@@ -35,6 +35,8 @@
 @REM (changed from the standard script: PowerShell gets the paths as variables, because they may contain an apostrophe)
 @SET "__MVNW_DIR__=%~dp0"
 @SET "__MVNW_FILE__=%~f0"
+@REM (without quotes of its own, which would undo those in the arguments)
+@SET __MVNW_ARGS__=%*
 @FOR /F "usebackq tokens=1* delims==" %%A IN (`powershell -noprofile "& {$scriptDir=$env:__MVNW_DIR__; $script=$env:__MVNW_ARG0_NAME__; icm -ScriptBlock ([Scriptblock]::Create((Get-Content -Raw -LiteralPath $env:__MVNW_FILE__))) -NoNewScope}"`) DO @(
   IF "%%A"=="MVN_CMD" (set __MVNW_CMD__=%%B) ELSE IF "%%A"=="MVN_JDK" (set JAVA25_HOME=%%B) ELSE IF "%%A"=="MVN_ERROR" (set __MVNW_ERROR__=%%B) ELSE IF "%%B"=="" (echo %%A) ELSE (echo %%A=%%B)
 )
@@ -43,6 +45,7 @@
 @SET __MVNW_ARG0_NAME__=
 @SET __MVNW_DIR__=
 @SET __MVNW_FILE__=
+@SET __MVNW_ARGS__=
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
 @IF NOT "%__MVNW_ERROR__%"=="" exit /b 1
@@ -52,10 +55,12 @@
 : end batch / begin powershell #>
 
 # (added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one)
+# Maven's own search decides if it has been given other toolchains or another Java. Printing its version needs no JDK.
+$leftToMaven = (" $env:__MVNW_ARGS__ " -replace '"','') -cmatch ' -t|toolchains| -v | --version '
 $java = if ($env:JAVA_HOME) { "$env:JAVA_HOME/bin/java" } else { "java" }
 try {
   $jdk = & $java "-XX:TieredStopAtLevel=1" "$scriptDir/src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java" 2>$null
-  if ($LASTEXITCODE -eq 2 -and !(Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")) {
+  if ($LASTEXITCODE -eq 2 -and !$leftToMaven -and !(Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")) {
     Write-Output $jdk "MVN_ERROR=no JDK"
     exit 1
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.DigestUtils;
 
 import java.io.IOException;
@@ -116,9 +116,14 @@ class PowerShellTest {
 
     /** Does what the batch part of mvnw.cmd does: sets its variables, and runs its command. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 2})
-    void theWrapperForWindowsWorksInAnyFolderAndReportsAMissingJdk(int statusOfSearch)
-            throws IOException {
+    @CsvSource({
+        "0, test, true",
+        "2, test -V, false",
+        "2, --version, true",
+        "2, -t my.xml test, true"
+    })
+    void theWrapperForWindowsWorksInAnyFolderAndReportsAMissingJdk(
+            int statusOfSearch, String arguments, boolean startsMaven) throws IOException {
         Path project = folder.resolve("O'Brien [1] $x");
         Files.createDirectories(project.resolve(".mvn/wrapper"));
         Path wrapper = Files.copy(Path.of("mvnw.cmd"), project.resolve("mvnw.cmd"));
@@ -134,6 +139,8 @@ class PowerShellTest {
         commands.add(
                 "$env:JAVA_HOME = $env:MVNW_REPOURL = ''; $env:__MVNW_ARG0_NAME__ = 'mvnw.cmd'");
         commands.add("$env:MAVEN_USER_HOME = " + WINDOWS.quoted(project.toString()));
+        assertThat(found("@SET (\\w+)=%\\*", wrapper)).containsExactly("__MVNW_ARGS__");
+        commands.add("$env:__MVNW_ARGS__ = '" + arguments + "'");
         found("@SET \"(\\w+=.*)\"", wrapper)
                 .map(line -> expanded.apply(line).split("=", 2))
                 .forEach(set -> commands.add("$env:" + set[0] + " = " + WINDOWS.quoted(set[1])));
@@ -141,11 +148,13 @@ class PowerShellTest {
         // Like the batch part, this reads only the output.
         Files.write(folder.resolve("batch.ps1"), commands);
 
-        assertThat(inPowerShell(List.of("./batch.ps1", "exit 0")))
-                .isEqualTo(
-                        statusOfSearch == 0
-                                ? List.of("MVN_JDK=answer", "MVN_CMD=" + maven + "/bin/mvn.cmd")
-                                : List.of("answer", "MVN_ERROR=no JDK"));
+        List<String> expected =
+                new ArrayList<>(statusOfSearch == 0 ? List.of("MVN_JDK=answer") : List.of());
+        expected.addAll(
+                startsMaven
+                        ? List.of("MVN_CMD=" + maven + "/bin/mvn.cmd")
+                        : List.of("answer", "MVN_ERROR=no JDK"));
+        assertThat(inPowerShell(List.of("./batch.ps1", "exit 0"))).isEqualTo(expected);
     }
 
     private static List<String> blocks(String languages, Path page) throws IOException {
