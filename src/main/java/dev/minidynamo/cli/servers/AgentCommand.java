@@ -1,6 +1,8 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.setup.ListenAddressResolver;
+import dev.minidynamo.cli.setup.PortCheck;
+import dev.minidynamo.cli.setup.PortRequirements;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
@@ -96,6 +98,7 @@ final class AgentCommand extends AbstractServerCommand {
         HostPort listen = HostPort.parse(node.agent());
         settings.requireFree(listen, "the agent of " + node.id());
         ListenAddressResolver.set(context, listen, tls);
+        PortCheck.addTo(context, PortRequirements.of(tls, /* calledByCluster= */ true));
         NodeProcessLauncher launcher =
                 new NodeProcessLauncher(flags, settings, membership.cluster());
         launcher.add(

@@ -8,8 +8,12 @@ import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.boot.web.server.WebServerException;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.yaml.snakeyaml.error.Mark;
@@ -25,6 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.FileNotFoundException;
 import java.io.PrintWriter;
+import java.net.SocketException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
@@ -164,6 +169,14 @@ public final class CommandErrorPrinter
                     "port %s%s is in use by another program."
                             .formatted(port, management ? " (" + MANAGEMENT_PORT + ")" : ""));
         }
+        if (reason instanceof WebServerException
+                && NestedExceptionUtils.getMostSpecificCause(reason) instanceof SocketException e) {
+            // The address of the main port was tried before the web server was created.
+            return new CommandException(
+                    CommandException.UNAVAILABLE,
+                    "a port cannot be opened (%s); check management.server.address and management.server.port."
+                            .formatted(e.getMessage()));
+        }
         String sentence =
                 switch (reason) {
                     case ForeignDirectoryException e -> e.getMessage();
@@ -180,6 +193,14 @@ public final class CommandErrorPrinter
                                             e.getName(),
                                             NestedExceptionUtils.getMostSpecificCause(e)
                                                     .getMessage());
+                    case ConfigDataNotFoundException e ->
+                            "%s does not exist; correct spring.config.location, .additional-location or .import."
+                                    .formatted(e.getReferenceDescription());
+                    case InvalidConfigurationPropertyValueException e ->
+                            "%s is not valid: %s".formatted(e.getName(), e.getReason());
+                    case MutuallyExclusiveConfigurationPropertiesException e ->
+                            String.join(" and ", e.getConfiguredNames())
+                                    + " exclude each other; remove one of them.";
                     case CharacterCodingException _ -> "application.yaml is not UTF-8.";
                     case InvalidPathException e -> invalidPath(e, OperatingSystem.CURRENT);
                     case FileNotFoundException e ->

@@ -12,12 +12,14 @@ import org.springframework.boot.actuate.autoconfigure.info.ConditionalOnEnabledI
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 import java.util.Map;
 import java.util.Objects;
 
 /** The beans that every kind of process has. */
 @Configuration(proxyBeanMethods = false)
+@Import(HeapDumpFilter.class)
 class CommonConfiguration {
 
     /** Removes a label that Spring Boot adds to metrics: a class name, which may change. */

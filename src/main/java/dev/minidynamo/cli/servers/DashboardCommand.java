@@ -2,6 +2,8 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.servers.DashboardProcessConfiguration.Startup;
 import dev.minidynamo.cli.setup.ListenAddressResolver;
+import dev.minidynamo.cli.setup.PortCheck;
+import dev.minidynamo.cli.setup.PortRequirements;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
@@ -64,6 +66,8 @@ final class DashboardCommand extends AbstractServerCommand {
         settings.requireFree(listen, serverName);
         TlsSettings tls = TlsSettings.read(settings, context);
         ListenAddressResolver.set(context, listen, tls.forBrowsers());
+        PortCheck.addTo(
+                context, PortRequirements.of(tls.forBrowsers(), /* calledByCluster= */ false));
         return tls;
     }
 
@@ -84,10 +88,11 @@ final class DashboardCommand extends AbstractServerCommand {
 
     /** Returns the URL of this application's pages. */
     static String url(ApplicationContext context) {
-        Settings settings = context.getBean(Settings.class);
         HostPort listen = ListenAddressResolver.of(context.getEnvironment());
         String path = context.getEnvironment().getProperty("server.servlet.context-path", "");
-        return settings.url(listen.loopback() ? "localhost:" + listen.port() : listen.toString())
+        return context.getBean(PortCheck.class)
+                        .port()
+                        .url(listen.loopback() ? "localhost" : listen.host())
                 + path;
     }
 }

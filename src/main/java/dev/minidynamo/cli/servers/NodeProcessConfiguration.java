@@ -1,6 +1,9 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.setup.ListenAddressResolver;
+import dev.minidynamo.cli.setup.OpenPort;
+import dev.minidynamo.cli.setup.PortCheck;
+import dev.minidynamo.cli.setup.PortRequirements;
 import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.server.JoinTask;
 import dev.minidynamo.server.NodeApplication;
@@ -20,6 +23,7 @@ import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.node.NodeNotes;
 import dev.minidynamo.teaching.node.ReplayNotesController;
@@ -89,7 +93,13 @@ final class NodeProcessConfiguration {
         StartupMembership membership = context.getBean(Startup.class).membership();
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddressResolver.of(context.getEnvironment());
-            LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
+            OpenPort port = context.getBean(PortCheck.class).port();
+            if (port.tls() && settings.tls() == null) {
+                LOG.warn(
+                        "server.ssl applies only to clients. Before another node joins, replace it"
+                            + " by the setting tls.");
+            }
+            LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
         }
         Node node = context.getBean(Node.class);
         if (membership.joins()) {
@@ -129,7 +139,19 @@ final class NodeProcessConfiguration {
         checkActuator(context.getEnvironment());
         ApiProperties.applyTo(context.getEnvironment());
         ListenAddressResolver.set(context, listen, tls);
+        PortCheck.addTo(context, PortRequirements.of(tls, !isAlone(settings, membership)));
         return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
+    }
+
+    /** Whether only clients call this node: it has no parent process, and knows no other node. */
+    private static boolean isAlone(Settings settings, StartupMembership membership) {
+        if (settings.supervised()
+                || membership.joins()
+                || membership.cluster().nodes().size() > 1) {
+            return false;
+        }
+        Membership saved = NodeDataFolders.ring(settings.dataOf(membership.self().id()));
+        return saved == null || saved.ofFiles() || saved.config().nodes().size() == 1;
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.setup;
 
-import dev.minidynamo.server.config.ApiProperties;
+import dev.minidynamo.server.config.PropertyGroup;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -111,6 +111,6 @@ final class HealthGroups {
             }
         }
         return names.stream()
-                .filter(name -> GROUP_MEMBERS.matcher(ApiProperties.normalise(name)).matches());
+                .filter(name -> GROUP_MEMBERS.matcher(PropertyGroup.normalise(name)).matches());
     }
 }

@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -137,13 +138,28 @@ public final class ListenAddressResolver {
         properties.put(HOST, address.host());
         properties.put(PORT, address.port());
         environment.getPropertySources().addFirst(new MapPropertySource("listen", properties));
-        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT) {
+        ManagementPortType management = ManagementPortType.get(environment);
+        if (management == ManagementPortType.SAME) {
+            requireNoManagementServer(environment);
+        } else if (management == ManagementPortType.DIFFERENT) {
             // Without an address, Spring Boot would open this port to the whole network.
             environment
                     .getPropertySources()
                     .addLast(
                             new MapPropertySource(
                                     "management", Map.of("management.server.address", LOOPBACK)));
+        }
+    }
+
+    /** Spring Boot refuses these properties too, but with a stack trace. */
+    private static void requireNoManagementServer(Environment environment) {
+        String address = "management.server.address";
+        String ssl = "management.server.ssl.enabled";
+        boolean hasAddress = environment.containsProperty(address);
+        if (hasAddress || Binder.get(environment).bind(ssl, Boolean.class).orElseGet(() -> false)) {
+            throw new CommandException(
+                    (hasAddress ? address : ssl)
+                            + " needs a separate port; set management.server.port, or remove it.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.setup;
 
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -48,6 +50,11 @@ public interface SpringApplicationSetup {
             boolean wholeCluster,
             SpringApplicationSetup setup) {
         spring.addInitializers(context -> {
+            if (!(context instanceof ServletWebServerApplicationContext)) {
+                throw new CommandException(
+                        "spring.main.web-application-type would switch off the web server; remove"
+                            + " it.");
+            }
             ImageDefaults.addTo(context.getEnvironment(), flags, wholeCluster);
             setup.initialize(context);
         });
@@ -71,6 +78,7 @@ public interface SpringApplicationSetup {
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         warnings.addAll(SettingWarnings.ofUnused(settings, context.getEnvironment()));
         warnings.addAll(HealthGroups.unknownComponents(context.getEnvironment()));
+        warnings.addAll(IgnoredProperties.remove(settings, context.getEnvironment()));
         if (!settings.supervised()) { // otherwise the parent process has shown them
             warnings.forEach(LOG::warn);
         }

@@ -1,16 +1,9 @@
 package dev.minidynamo.server.config;
 
-import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.MutablePropertySources;
-import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -20,27 +13,34 @@ import java.util.stream.Stream;
  */
 public final class ApiProperties {
 
-    /** The beginnings of the ignored names. */
-    private static final List<String> IGNORED =
-            Stream.of(
-                            // A second port would have no gate, and be the same for all nodes.
-                            "management.server",
-                            // These move routes, or change which requests they take.
-                            "spring.mvc.apiversion",
-                            "spring.mvc.dispatch",
-                            "spring.mvc.pathmatch",
-                            "spring.mvc.servlet",
-                            // These read a value as a form.
-                            "spring.mvc.formcontent",
-                            "spring.mvc.hiddenmethod",
-                            // These change the content type or the errors.
-                            "spring.mvc.contentnegotiation",
-                            "spring.mvc.problemdetails",
-                            "spring.servlet.encoding.enabled",
-                            // The static files in the jar are those of the dashboard.
-                            "spring.web.resources.add-mappings")
-                    .map(ApiProperties::normalise)
-                    .toList();
+    private static final PropertyGroup REMOVED =
+            PropertyGroup.startingWith(
+                    // A second port would be the same for all nodes.
+                    "management.server",
+                    // These move routes, or change which requests they take.
+                    "spring.mvc.apiversion",
+                    "spring.mvc.dispatch",
+                    "spring.mvc.pathmatch",
+                    "spring.mvc.servlet",
+                    // These read a value as a form.
+                    "spring.mvc.formcontent",
+                    "spring.mvc.hiddenmethod",
+                    // These change the content type or the errors.
+                    "spring.mvc.contentnegotiation",
+                    "spring.mvc.problemdetails",
+                    "spring.servlet.encoding.enabled",
+                    // The static files in the jar are those of the dashboard.
+                    "spring.web.resources.add-mappings");
+
+    /** These stay visible to added beans, but do not reach the node's own responses and threads. */
+    private static final PropertyGroup WITHOUT_EFFECT =
+            PropertyGroup.startingWith(
+                    "server.jetty.max-connections",
+                    "server.jetty.threads",
+                    "server.servlet.context-path",
+                    "spring.jackson",
+                    "spring.threads.virtual",
+                    "spring.thymeleaf");
 
     /** Where a node differs from the defaults of Spring Boot. */
     private static final Map<String, Object> DEFAULTS =
@@ -57,38 +57,14 @@ public final class ApiProperties {
 
     /** Removes the ignored properties and adds the defaults. Must run before autoconfiguration. */
     public static void applyTo(ConfigurableEnvironment environment) {
-        MutablePropertySources sources = environment.getPropertySources();
-        for (PropertySource<?> source : sources) {
-            if (source instanceof EnumerablePropertySource<?> listed
-                    && Stream.of(listed.getPropertyNames()).anyMatch(ApiProperties::isIgnored)) {
-                sources.replace(source.getName(), withoutIgnored(listed));
-            }
-        }
-        sources.addLast(new MapPropertySource("node", DEFAULTS));
+        REMOVED.removeFrom(environment);
+        environment.getPropertySources().addLast(new MapPropertySource("node", DEFAULTS));
     }
 
-    /** Returns a copy, because no value of a property means that it is not set. */
-    private static PropertySource<?> withoutIgnored(EnumerablePropertySource<?> source) {
-        Map<String, Object> kept = new LinkedHashMap<>();
-        if (source instanceof MapPropertySource map) {
-            kept.putAll(map.getSource()); // with the file and line of each value
-        } else {
-            for (String name : source.getPropertyNames()) {
-                kept.computeIfAbsent(name, source::getProperty);
-            }
-        }
-        kept.keySet().removeIf(ApiProperties::isIgnored);
-        return source instanceof SystemEnvironmentPropertySource
-                ? new SystemEnvironmentPropertySource(source.getName(), kept)
-                : new OriginTrackedMapPropertySource(source.getName(), kept);
-    }
-
-    private static boolean isIgnored(String name) {
-        return IGNORED.stream().anyMatch(normalise(name)::startsWith);
-    }
-
-    /** Returns a name without the differences between a property and its variable. */
-    public static String normalise(String name) {
-        return name.replaceAll("[-_.\\[]", "").toLowerCase(Locale.ROOT);
+    /** Returns the names of those that the user has set. Must run before {@link #applyTo}. */
+    public static List<String> ignoredIn(ConfigurableEnvironment environment) {
+        return Stream.of(REMOVED, WITHOUT_EFFECT)
+                .flatMap(group -> group.givenIn(environment).stream())
+                .toList();
     }
 }
