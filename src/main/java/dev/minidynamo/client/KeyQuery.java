@@ -39,9 +39,12 @@ public final class KeyQuery {
         return with("ttl", seconds);
     }
 
-    /** Restricts a list to the keys from {@code start} on, and before {@code end}. */
-    public KeyQuery between(@Nullable String start, @Nullable String end) {
-        return with("start", start).with("end", end);
+    /** Restricts a list to the keys from {@code start} on, and before {@code end}, unless empty. */
+    public KeyQuery between(byte[] start, byte[] end) {
+        Map<String, String> changed = new LinkedHashMap<>(encoded);
+        changed.compute("start", (_, _) -> start.length == 0 ? null : EncodedKey.encode(start));
+        changed.compute("end", (_, _) -> end.length == 0 ? null : EncodedKey.encode(end));
+        return new KeyQuery(changed);
     }
 
     public KeyQuery reversed() {

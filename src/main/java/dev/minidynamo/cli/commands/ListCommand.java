@@ -19,15 +19,17 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code list}: prints a range of keys. */
 @Command(
         name = "list",
         description =
                 "Prints keys in order, one on each line; with --json, also their versions and"
-                        + " sizes. In a key that is not printable text, bytes appear as \\xHH.")
+                    + " sizes. In a key that is not printable text, bytes appear as \\xHH."
+                    + " --prefix, --start and --end accept this form.")
 public final class ListCommand extends AbstractClientCommand {
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
@@ -78,10 +80,10 @@ public final class ListCommand extends AbstractClientCommand {
     @Override
     int run() throws IOException {
         Writer out = new OutputStreamWriter(StandardOutput.open(), StandardCharsets.UTF_8);
-        checkRange();
-        KeyQuery range = KeyQuery.NONE.between(start, end);
-        KeyQuery query = mode.addTo((reverse ? range.reversed() : range).r(r));
-        byte[] beginning = AbstractKeyCommand.utf8(prefix);
+        ListRange range = range();
+        KeyQuery bounds = KeyQuery.NONE.between(range.start(), range.end());
+        KeyQuery query = mode.addTo((reverse ? bounds.reversed() : bounds).r(r));
+        byte[] beginning = range.prefix();
         try (ProgressLine progress = new ProgressLine(!watch && ProgressLine.fitsBesideOutput())) {
             if (watch) {
                 return watch(
@@ -107,34 +109,25 @@ public final class ListCommand extends AbstractClientCommand {
         }
     }
 
-    /** Refuses bounds that a node accepts, but that give no keys or have no effect. */
-    private void checkRange() {
+    private ListRange range() {
         if (limit < 1) {
             throw new CommandException(
                     CommandException.USAGE, "--limit is " + limit + "; it must be 1 or more.");
         }
-        checkBound("--start", start);
-        checkBound("--end", end);
-        if (start != null
-                && end != null
-                && !end.isEmpty()
-                && Arrays.compareUnsigned(
-                                AbstractKeyCommand.utf8(start), AbstractKeyCommand.utf8(end))
-                        > 0) {
-            throw new CommandException(
-                    CommandException.USAGE,
-                    "--start comes after --end, so no key lies between them. Swap them: --start is"
-                            + " the lower bound, also with --reverse.");
+        ListRange range = ListRange.of(prefix, start, end, this::firstKey);
+        if (range.hasEqualBounds()) {
+            printError(
+                    "--start and --end are the same key, and --end is excluded, so the list is"
+                        + " empty.");
         }
+        return range;
     }
 
-    private void checkBound(String option, @Nullable String bound) {
-        if (bound != null && !bound.isEmpty() && !bound.startsWith(prefix)) {
-            throw new CommandException(
-                    CommandException.USAGE,
-                    "%s is a whole key, so it must begin with the prefix, as in \"%s%s\"."
-                            .formatted(option, prefix, bound));
-        }
+    private Optional<byte[]> firstKey(byte[] beginning) {
+        List<KeyPage.Entry> first = new ArrayList<>();
+        new KeyLister(client.patientClient(), mode.addTo(KeyQuery.NONE.r(r)))
+                .forEachPage(beginning, 1, first::addAll);
+        return first.stream().findFirst().map(KeyPage.Entry::keyBytes);
     }
 
     private void printState(ServerAnswer answer, Writer out) throws IOException {

@@ -114,6 +114,30 @@ class KeyCommandsTest extends CommandLineFixture {
                 .containsExactly("diary/5", "e");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"%09", "%FF", "%5Cx09", "%5C"})
+    void aListGoesOnFromAKeyAsItWasPrinted(String encoded) throws IOException {
+        String beginning = "%C3%A9/a" + encoded;
+        store(beginning + "1", beginning + "2", beginning + "3", "%C3%A9/b");
+        List<String> keys = printedBy("list").lines().toList();
+        String second = keys.get(1);
+
+        assertThat(printedBy("list", "--prefix=é/", "--start=" + second).lines())
+                .containsExactlyElementsOf(keys.subList(1, 4));
+        assertThat(printedBy("list", "--end=" + second).lines()).containsExactly(keys.getFirst());
+        String prefix = "--prefix=" + second.substring(0, second.length() - 1);
+        assertThat(printedBy("list", prefix, "--start=" + second).lines())
+                .containsExactlyElementsOf(keys.subList(1, 3));
+    }
+
+    @Test
+    void equalBoundsGiveAnEmptyListAndTheReason() throws IOException {
+        store("a");
+
+        assertThat(printedBy("list", "--start=a", "--end=a")).isEmpty();
+        assertThat(err.toString()).contains("--end is excluded");
+    }
+
     @Test
     void aLimitHoldsAcrossPages() throws IOException {
         String lines =
@@ -137,6 +161,10 @@ class KeyCommandsTest extends CommandLineFixture {
                     --reverse --start=b --end=a | Swap them
                     --prefix=diary/ --start=2026 | --start is a whole key, so it must begin with the prefix, as in "diary/2026"
                     --prefix=diary/ --end=2026 | --end is a whole key
+                    --prefix=diary/ --start=diary | so you can omit --start
+                    --prefix=diary/ --end=diary0 | so you can omit --end
+                    --prefix=diary/ --start=a\\x09 | as in "diary/a\\x09"
+                    --start=a0 --end=a\\x09 | Swap them
                     --limit=0 | it must be 1 or more
                     """)
     void aMistakenRangeIsExplained(String words, String advice) {
