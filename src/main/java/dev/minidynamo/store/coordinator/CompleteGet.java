@@ -71,7 +71,11 @@ final class CompleteGet {
                         versionSource.nowMillis(),
                         report(round));
         UnheardMembers unheard = new UnheardMembers();
-        unheard.addAll(outcome.unheard());
+        for (RoundParticipant node : round.participants) {
+            if (!node.hasReportedCopy()) {
+                unheard.add(node.id, node.failedWith, failureDetector.isFull(node.id));
+            }
+        }
         String refusal = unheard.refusal(ring, failureDetector::isUp);
         return refusal == null ? outcome : failure(refusal, round);
     }

@@ -41,7 +41,7 @@ import java.util.function.Predicate;
  * (P9). Its answer counts, but all fallbacks are asked too, as <i>witnesses</i> that do not count.
  * Unless R owners with room have answered, the read waits for every node. Example: n1 and n2 are
  * full, so n3 and a hint on n4 have acknowledged a write. If n1 and n2 decided, the key would be
- * missing.
+ * missing. {@code FullOwnerRule} exempts clusters without fallbacks.
  */
 final class ReadRound extends RequestRound {
 
@@ -231,11 +231,14 @@ final class ReadRound extends RequestRound {
 
     private boolean hintMayCome() {
         return !isExpired()
-                && participants.stream().anyMatch(node -> node.isOpen() && !node.isOwner());
+                && participants.stream()
+                        .anyMatch(node ->
+                                node.isOpen() && !node.isOwner() && !witnesses.contains(node));
     }
 
     private boolean fullOwnerWouldDecide() {
         return count(this::isFullOwner) > 0
+                && replicas.fullOwnerMayHideWrite(needed)
                 && count(node -> node.isOwner() && node.hasReportedCopy() && !isFullOwner(node))
                         < needed
                 && !isExpired()

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.operation.FullOwnerRule;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -163,6 +164,11 @@ final class ReplicaSelector {
     /** Whether a node has no room for writes, so that hints may hold them for an unlimited time. */
     boolean isFull(NodeId node) {
         return usesFallbacks() && full.test(node);
+    }
+
+    /** See {@link FullOwnerRule#mayHideWrite}. */
+    boolean fullOwnerMayHideWrite(int r) {
+        return FullOwnerRule.mayHideWrite(members, r);
     }
 
     private boolean isDown(NodeId node) {

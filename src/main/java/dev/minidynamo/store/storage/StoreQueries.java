@@ -103,16 +103,14 @@ public final class StoreQueries {
             Consumer<Reply.Page> done) {
         List<TransitScan.Source> sources = new ArrayList<>();
         for (IndexedCellLog hintLog : hints) {
-            if (hintLog.entries() > 0) {
-                sources.add(new TransitScan.Source(hintLog.index(), _ -> true));
-            }
+            sources.add(new TransitScan.Source(hintLog.index(), _ -> true));
         }
         if (!partitions.isEmpty()) {
             sources.add(
                     new TransitScan.Source(
                             index, slot -> partitions.get(Ring.partitionOf(slot.token()))));
         }
-        new TransitScan(scheduler, request).run(sources, done);
+        new TransitScan(scheduler, sources, request).run(done);
     }
 
     /** Counts the keys by folder; see {@link KeyFolderCounter#count}. */

@@ -215,20 +215,39 @@ public final class ListChecker {
                     key + " is out of order",
                     page);
             check(
-                    !monitor.follows(key) || !monitor.versions().isDelete(key, entry.version()),
+                    isCart(page, key)
+                            || !monitor.follows(key)
+                            || !monitor.versions().isDelete(key, entry.version()),
                     key + " is deleted",
                     page);
             previous = key;
         }
         check(keys.entries().size() <= page.listing.limit(), "too many keys", page);
         int values = page.listing.withValues() ? keys.entries().size() : 0;
-        check(keys.values().size() == values, "not one value for each key", page);
+        check(keys.values().size() == values, "not one list of values for each key", page);
         for (int i = 0; i < values; i++) {
             Reply.PageEntry entry = keys.entries().get(i);
-            Cell.Live value = keys.values().get(i).getFirst();
-            check(value.version().equals(entry.version()), "another key's value", page);
+            checkValues(page, entry, keys.values().get(i));
+        }
+    }
+
+    /** The entry of a cart has the newest write that the cart has seen, which may be a delete. */
+    private void checkValues(Page page, Reply.PageEntry entry, List<Cell.Live> values) {
+        boolean cart = isCart(page, entry.key());
+        check(cart ? !values.isEmpty() : values.size() == 1, "a wrong number of values", page);
+        for (Cell.Live value : values) {
+            check(
+                    cart
+                            ? !value.version().isNewerThan(entry.version())
+                            : value.version().equals(entry.version()),
+                    "another key's value",
+                    page);
             monitor.history().wasWritten(entry.key(), value);
         }
+    }
+
+    private boolean isCart(Page page, Key key) {
+        return cluster.nodes.get(page.listing.node()).node().ring().keepsSiblings(key);
     }
 
     private static boolean covers(Page page, ListOutcome.Page keys, Key key) {

@@ -1,7 +1,9 @@
 package dev.minidynamo.store.coordinator.bulk;
 
+import dev.minidynamo.store.coordinator.operation.FullOwnerRule;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.UnheardMembers;
 import dev.minidynamo.store.coordinator.operation.VoteCount;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -35,7 +37,7 @@ import java.util.function.Predicate;
  * a copy only when the owners have it, so k is on every page that n1 begins after that of n3.
  *
  * <p>A full owner may lack writes that others have acknowledged, so a list that would need its page
- * to have R waits for all nodes. A complete list always does.
+ * to have R waits for all nodes; see {@link FullOwnerRule}. A complete list always waits.
  *
  * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
  * at the first key at which a node stopped. Example: n1 returns the keys from a to f and has more,
@@ -52,8 +54,12 @@ final class ListRound {
      */
     record Candidate(PageEntry entry, @Nullable NodeId agreeing, int largestBytes) {}
 
-    /** The candidates of a page in its order, and the key after which the next page begins. */
-    record Candidates(List<Candidate> keys, @Nullable Key next) {}
+    /**
+     * The candidates of a page in its order, and the key after which the next page begins.
+     *
+     * @param onlyDeletes whether the page has passed nothing but dead cells in transit
+     */
+    record Candidates(List<Candidate> keys, @Nullable Key next, boolean onlyDeletes) {}
 
     private static final String UNREACHABLE = "cannot be reached";
     private static final String LATE = "did not answer in time";
@@ -121,9 +127,13 @@ final class ListRound {
         return all;
     }
 
-    /** Returns the members that have sent no page. */
-    List<NodeId> unheard() {
-        return ring.nodes().stream().filter(node -> !pages.containsKey(node)).toList();
+    /** Records the members that have sent no page. */
+    void addUnheardTo(UnheardMembers unheard) {
+        for (NodeId node : ring.nodes()) {
+            if (!pages.containsKey(node)) {
+                unheard.add(node, failures.get(node), isFull.test(node));
+            }
+        }
     }
 
     private boolean needsFullOwner() {
@@ -136,7 +146,8 @@ final class ListRound {
         return withAllData.contains(node)
                 && (options.complete()
                         || options.mode() == QuorumMode.STRICT
-                        || !isFull.test(node));
+                        || !isFull.test(node)
+                        || !FullOwnerRule.mayHideWrite(ring.members(), options.quorum()));
     }
 
     /** Returns the number of answers that count, for the partition with the fewest. */
@@ -205,23 +216,65 @@ final class ListRound {
         return !pages.containsKey(node) && !open.contains(node);
     }
 
-    /** Merges the pages, which all have this order, into at most {@code limit} candidates. */
-    Candidates merge(Comparator<Key> order, int limit) {
-        List<Cursor> cursors = new ArrayList<>();
-        pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
-        earlierPages.forEach(page -> cursors.add(new Cursor(null, page)));
+    /**
+     * Merges the pages, which all have this order, into at most {@code limit} candidates. A key for
+     * which a complete list has found only dead cells in transit is left out. A cart is not,
+     * because the entry of its newest delete can stand for an older hint with a value too.
+     */
+    Candidates merge(Comparator<Key> order, int limit, long nowMillis) {
+        List<Cursor> cursors = cursors();
         List<Candidate> keys = new ArrayList<>();
+        Key passed = null;
+        boolean onlyDeletes = true;
         while (true) {
             PageEntry first = firstOf(cursors, order);
             boolean unknown = cursors.stream().anyMatch(Cursor::isAtUnknownKeys);
             if (first == null && !unknown) {
-                return new Candidates(keys, null);
+                return new Candidates(keys, null, onlyDeletes);
             }
             if (first == null || unknown || keys.size() == limit) {
-                return new Candidates(keys, keys.getLast().entry().key());
+                return new Candidates(keys, Objects.requireNonNull(passed), onlyDeletes);
             }
-            keys.add(take(first.key(), cursors));
+            Key key = first.key();
+            boolean deleted =
+                    options.complete()
+                            && cursors.stream()
+                                    .noneMatch(cursor -> cursor.mayHaveValue(key, nowMillis));
+            if (deleted && !ring.keepsSiblings(key)) {
+                cursors.forEach(cursor -> cursor.take(key));
+            } else {
+                keys.add(take(key, cursors));
+            }
+            onlyDeletes &= deleted;
+            passed = key;
         }
+    }
+
+    /**
+     * Returns the first key of all pages as the only candidate. It needs a read even if its owners
+     * agree, because the pages have no deletes in transit.
+     */
+    Candidates firstKey(Comparator<Key> order) {
+        List<Cursor> cursors = cursors();
+        PageEntry first = firstOf(cursors, order);
+        if (first == null) {
+            return new Candidates(List.of(), null, /* onlyDeletes= */ false);
+        }
+        Candidate taken = take(first.key(), cursors);
+        boolean more =
+                firstOf(cursors, order) != null
+                        || cursors.stream().anyMatch(Cursor::isAtUnknownKeys);
+        return new Candidates(
+                List.of(new Candidate(taken.entry(), /* agreeing= */ null, taken.largestBytes())),
+                more ? first.key() : null,
+                /* onlyDeletes= */ false);
+    }
+
+    private List<Cursor> cursors() {
+        List<Cursor> cursors = new ArrayList<>();
+        pages.forEach((node, page) -> cursors.add(new Cursor(node, page)));
+        earlierPages.forEach(page -> cursors.add(new Cursor(null, page)));
+        return cursors;
     }
 
     private static @Nullable PageEntry firstOf(List<Cursor> cursors, Comparator<Key> order) {
@@ -292,6 +345,14 @@ final class ListRound {
             }
             next++;
             return entry;
+        }
+
+        /** The last round lists a key only if the node has a value, even under a newer delete. */
+        boolean mayHaveValue(Key key, long nowMillis) {
+            PageEntry entry = peek();
+            return entry != null
+                    && entry.key().equals(key)
+                    && (node != null || entry.deadSinceMillis() > nowMillis);
         }
 
         boolean isAtUnknownKeys() {

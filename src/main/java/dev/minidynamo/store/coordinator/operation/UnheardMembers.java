@@ -1,11 +1,11 @@
 package dev.minidynamo.store.coordinator.operation;
 
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,8 +16,21 @@ public final class UnheardMembers {
 
     private final Set<NodeId> nodes = new TreeSet<>();
 
-    public void addAll(Collection<NodeId> more) {
-        nodes.addAll(more);
+    /** Those that cannot catch up before they get more space, so that no repetition hears them. */
+    private final Set<NodeId> stuck = new TreeSet<>();
+
+    /**
+     * Records a member that was not heard.
+     *
+     * @param failure its reply; null if it was not asked
+     */
+    public void add(NodeId node, @Nullable Reply failure, boolean isFull) {
+        nodes.add(node);
+        if (isFull
+                && failure instanceof Reply.Refused refused
+                && refused.reason() == Reply.Reason.NOT_SYNCHRONISED) {
+            stuck.add(node);
+        }
     }
 
     public List<NodeId> toList() {
@@ -26,11 +39,13 @@ public final class UnheardMembers {
 
     /**
      * Returns why the request has to fail, or null. A write is on W nodes, so W unheard members can
-     * hide it. If all members are up, a repetition will hear them. Otherwise, the answer names
+     * hide it. The request fails if a repetition can be expected to hear enough of them. That is
+     * not so if a member is down, or if W of them are too full to catch up; the answer then names
      * them.
      */
     public @Nullable String refusal(Ring ring, Predicate<NodeId> isUp) {
-        if (nodes.size() < ring.members().config().w() || !ring.nodes().stream().allMatch(isUp)) {
+        int w = ring.members().config().w();
+        if (nodes.size() < w || stuck.size() >= w || !ring.nodes().stream().allMatch(isUp)) {
             return null;
         }
         return "all members are up, but "

@@ -53,6 +53,8 @@ public final class KeyIndex {
     /** Null while the log is opened, because ordering all keys at once is faster. */
     private @Nullable KeyOrder order;
 
+    private @Nullable KeyOrder tombstoneOrder;
+
     private Consumer<Key> putListener = _ -> {};
 
     private long changes;
@@ -95,11 +97,20 @@ public final class KeyIndex {
 
     /** Orders the keys, and keeps them in order from now on. */
     public void orderKeys(int maxBlockKeys) {
-        order = new KeyOrder(this, maxBlockKeys);
+        order = new KeyOrder(this, /* ofTombstones= */ false, maxBlockKeys);
+        tombstoneOrder = new KeyOrder(this, /* ofTombstones= */ true, maxBlockKeys);
     }
 
     KeyOrder order() {
         return Objects.requireNonNull(order);
+    }
+
+    KeyOrder tombstoneOrder() {
+        return Objects.requireNonNull(tombstoneOrder);
+    }
+
+    private KeyOrder orderOf(boolean tombstones) {
+        return tombstones ? tombstoneOrder() : order();
     }
 
     public long size() {
@@ -144,8 +155,7 @@ public final class KeyIndex {
 
     /**
      * Returns the approximate memory that the index takes, in bytes. The arrays have room for about
-     * an eighth more. A tombstone counts for the order too, because its key can get a value again
-     * while the memory is full.
+     * an eighth more.
      */
     public long bytes() {
         long buckets = BUCKET_BYTES * Math.min(entries, LEAVES);
@@ -301,7 +311,8 @@ public final class KeyIndex {
         }
         byte[] key = record.key().bytes();
         Slot slot = buckets[leaf].find(token, key);
-        boolean hadValue = slot != null && !slot.tombstone();
+        boolean isNew = slot == null;
+        boolean wasTombstone = slot != null && slot.tombstone();
         long deadSinceBefore = slot == null ? 0 : slot.deadSinceMillis();
         long before = 0;
         if (slot != null) {
@@ -319,20 +330,21 @@ public final class KeyIndex {
         slot.set(record, writers.numberOf(version.writer(), version.incarnation()));
         slot.setPlace(position, frameBytes);
         count(slot, 1);
-        updateOrder(slot, hadValue, deadSinceBefore);
+        updateOrder(slot, isNew, wasTombstone, deadSinceBefore);
         notifyListeners(leaf, before, slot.hash());
         putListener.accept(record.key());
     }
 
-    private void updateOrder(Slot slot, boolean hadValue, long deadSinceBefore) {
+    private void updateOrder(Slot slot, boolean isNew, boolean wasTombstone, long deadSinceBefore) {
         if (order == null) {
             return;
         }
-        if (hadValue && slot.tombstone()) {
-            order.remove(slot);
-        } else if (!hadValue && !slot.tombstone()) {
-            order.add(slot);
-        } else if (hadValue && slot.deadSinceMillis() > deadSinceBefore) {
+        if (isNew) {
+            orderOf(slot.tombstone()).add(slot);
+        } else if (wasTombstone != slot.tombstone()) {
+            orderOf(wasTombstone).remove(slot);
+            orderOf(slot.tombstone()).add(slot);
+        } else if (!slot.tombstone() && slot.deadSinceMillis() > deadSinceBefore) {
             order.prolong(slot);
         }
     }
@@ -380,8 +392,8 @@ public final class KeyIndex {
         int leaf = leafOf(slot.token());
         long before = visibleHash(slot);
         count(slot, -1);
-        if (order != null && !slot.tombstone()) {
-            order.remove(slot);
+        if (order != null) {
+            orderOf(slot.tombstone()).remove(slot);
         }
         slot.remove();
         if (slot.bucket().count == 0) {

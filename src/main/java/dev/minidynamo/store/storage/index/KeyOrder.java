@@ -12,15 +12,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds the values of a {@link KeyIndex} by ranges of keys. The index itself is ordered by token.
+ * Finds the values of a {@link KeyIndex}, or its tombstones, by ranges of keys. The index itself is
+ * ordered by token. Tombstones have an order of their own, so that ordinary lists do not pass them.
  *
  * <p>The keys are divided into blocks, like the leaves of a B-tree. For example, one block has the
  * keys from {@code apple} up to {@code milk}, and the next one those from {@code milk} on. A block
  * holds only a <i>short token</i> for each key, the upper half of its token, which leads to the key
- * in the index. So a key costs about five bytes. Within a block, the keys have no order. Tombstones
- * are left out, and nothing is stored on disk.
+ * in the index. So a key costs about five bytes. Within a block, the keys have no order. Nothing is
+ * stored on disk.
  */
 final class KeyOrder {
+
+    /** A time at which no entry is dead yet, so that a search finds them all. */
+    static final long BEFORE_ALL_MILLIS = Long.MIN_VALUE;
 
     /** An estimate of the memory for a key: its short token, and its share of a block. */
     static final int KEY_BYTES = 5;
@@ -32,6 +36,7 @@ final class KeyOrder {
     private static final int SAMPLES_PER_BLOCK = 4;
 
     private final KeyIndex index;
+    private final boolean ofTombstones;
     private final int maxBlockKeys;
 
     /**
@@ -40,15 +45,20 @@ final class KeyOrder {
     private final List<Block> blocks = new ArrayList<>();
 
     /**
-     * Orders the values that the index has. It does not sort them all: the order of tokens is
+     * Orders the entries that the index has. It does not sort them all: the order of tokens is
      * random, so the first keys in that order are a sample, which gives the bounds of the blocks.
      */
-    KeyOrder(KeyIndex index, int maxBlockKeys) {
+    KeyOrder(KeyIndex index, boolean ofTombstones, int maxBlockKeys) {
         this.index = index;
+        this.ofTombstones = ofTombstones;
         this.maxBlockKeys = maxBlockKeys;
         blocks.add(new Block(KeyRange.ALL.start()));
-        long values = index.size() - index.tombstones().entries();
-        List<Key> sample = sortedSample(values / (maxBlockKeys * 3 / 4) * SAMPLES_PER_BLOCK);
+        long tombstones = index.tombstones().entries();
+        long entries = ofTombstones ? tombstones : index.size() - tombstones;
+        if (entries == 0) {
+            return;
+        }
+        List<Key> sample = sortedSample(entries / (maxBlockKeys * 3 / 4) * SAMPLES_PER_BLOCK);
         for (int i = SAMPLES_PER_BLOCK; i < sample.size(); i += SAMPLES_PER_BLOCK) {
             blocks.add(new Block(sample.get(i).bytes()));
         }
@@ -56,7 +66,7 @@ final class KeyOrder {
                 leaf < KeyIndex.LEAVES;
                 leaf = index.nextLeaf(leaf + 1)) {
             for (Slot slot : index.bucket(leaf).slots()) {
-                if (!slot.tombstone()) {
+                if (slot.tombstone() == ofTombstones) {
                     blocks.get(blockOf(slot.key().bytes())).add(slot);
                 }
             }
@@ -69,7 +79,7 @@ final class KeyOrder {
                 leaf < KeyIndex.LEAVES && sample.size() < size;
                 leaf = index.nextLeaf(leaf + 1)) {
             for (Slot slot : index.bucket(leaf).slots()) {
-                if (!slot.tombstone()) {
+                if (slot.tombstone() == ofTombstones) {
                     sample.add(slot.key());
                 }
             }
@@ -89,7 +99,7 @@ final class KeyOrder {
 
     // ---- changes
 
-    /** Adds a key that has got a value. The index must have this value already. */
+    /** Adds the key of an entry. The index must have this entry already. */
     void add(Slot slot) {
         int at = blockOf(slot.key().bytes());
         blocks.get(at).add(slot);
@@ -103,7 +113,6 @@ final class KeyOrder {
         blocks.get(blockOf(slot.key().bytes())).prolong(slot.deadSinceMillis());
     }
 
-    /** Removes a key that loses its value. */
     void remove(Slot slot) {
         int at = blockOf(slot.key().bytes());
         blocks.get(at).remove(slot.shortToken());
@@ -112,13 +121,13 @@ final class KeyOrder {
     }
 
     private void split(int at) {
-        List<Slot> values = valuesOf(at);
-        List<Key> keys = values.stream().map(Slot::key).sorted().toList();
+        List<Slot> slots = entriesOf(at);
+        List<Key> keys = slots.stream().map(Slot::key).sorted().toList();
         Block lower = new Block(blocks.get(at).start);
         Block upper = new Block(keys.get(keys.size() / 2).bytes());
         blocks.set(at, lower);
         blocks.add(at + 1, upper);
-        values.forEach(slot -> (slot.compareKey(upper.start) < 0 ? lower : upper).add(slot));
+        slots.forEach(slot -> (slot.compareKey(upper.start) < 0 ? lower : upper).add(slot));
     }
 
     /** Joins a block to the previous one if they fill at most half a block together. */
@@ -160,7 +169,7 @@ final class KeyOrder {
                 index.entriesVisited += block.count;
                 // The value that expires last may be gone, so the time is determined anew.
                 block.deadSinceMillis = Long.MIN_VALUE;
-                for (Slot slot : valuesOf(at)) {
+                for (Slot slot : entriesOf(at)) {
                     block.prolong(slot.deadSinceMillis());
                     if (slot.deadSinceMillis() > nowMillis && slot.isIn(range)) {
                         alive.add(slot);
@@ -172,21 +181,21 @@ final class KeyOrder {
     }
 
     /** Returns the entries of a block. Keys of any block can share a short token. */
-    private List<Slot> valuesOf(int at) {
+    private List<Slot> entriesOf(int at) {
         Block block = blocks.get(at);
         KeyRange bounds =
                 new KeyRange(block.start, at + 1 < blocks.size() ? blocks.get(at + 1).start : null);
         int[] shortTokens = block.shortTokens;
         Arrays.sort(shortTokens, 0, block.count);
-        List<Slot> values = new ArrayList<>(block.count);
+        List<Slot> slots = new ArrayList<>(block.count);
         for (int i = 0; i < block.count; i++) {
             if (i == 0 || shortTokens[i] != shortTokens[i - 1]) {
-                index.findByShortToken(shortTokens[i], values);
+                index.findByShortToken(shortTokens[i], slots);
             }
         }
-        values.removeIf(slot -> slot.tombstone() || !slot.isIn(bounds));
-        RuntimeAssertions.check(values.size() == block.count, "the index has the keys of a block");
-        return values;
+        slots.removeIf(slot -> slot.tombstone() != ofTombstones || !slot.isIn(bounds));
+        RuntimeAssertions.check(slots.size() == block.count, "the index has the keys of a block");
+        return slots;
     }
 
     /** Returns the number of the block to which a key or a bound belongs. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Finds one page of the keys of a range for which at least one of some logs has a value. The entry
@@ -31,7 +32,8 @@ public final class KeyRangeScan {
     public static final int MAX_KEY_BYTES = 1 << 20;
 
     private final Scheduler scheduler;
-    private final List<KeyIndex> indexes;
+    private final List<KeyOrder> orders;
+    private final Function<Key, Reply.PageEntry> entryOf;
     private final Request.ListKeys request;
     private final long nowMillis;
     private final List<Reply.PageEntry> page = new ArrayList<>();
@@ -41,8 +43,24 @@ public final class KeyRangeScan {
 
     public KeyRangeScan(
             Scheduler scheduler, List<KeyIndex> indexes, Request.ListKeys request, long nowMillis) {
+        this(
+                scheduler,
+                indexes.stream().map(KeyIndex::order).toList(),
+                key -> newestEntry(indexes, key),
+                request,
+                nowMillis);
+    }
+
+    /** Creates a scan of the keys in some orders, with a function that gives their entries. */
+    KeyRangeScan(
+            Scheduler scheduler,
+            List<KeyOrder> orders,
+            Function<Key, Reply.PageEntry> entryOf,
+            Request.ListKeys request,
+            long nowMillis) {
         this.scheduler = scheduler;
-        this.indexes = indexes;
+        this.orders = orders;
+        this.entryOf = entryOf;
         this.request = request;
         this.nowMillis = nowMillis;
         this.remaining = request.range();
@@ -56,7 +74,7 @@ public final class KeyRangeScan {
                     done.accept(new Reply.Page(page, /* more= */ true));
                     return;
                 }
-                page.add(newestEntry(key));
+                page.add(entryOf.apply(key));
             }
         }
         if (remaining.isEmpty()) {
@@ -69,8 +87,8 @@ public final class KeyRangeScan {
     /** Removes the next part from the remaining range, and returns it. */
     private KeyRange takePart() {
         KeyRange part = remaining;
-        for (KeyIndex index : indexes) {
-            part = index.order().firstPart(part, request.reverse(), nowMillis);
+        for (KeyOrder order : orders) {
+            part = order.firstPart(part, request.reverse(), nowMillis);
         }
         byte[] end = part.end();
         remaining =
@@ -82,13 +100,13 @@ public final class KeyRangeScan {
 
     private Set<Key> keysOf(KeyRange part) {
         Set<Key> keys = new TreeSet<>(request.order());
-        for (KeyIndex index : indexes) {
-            index.order().alive(part, nowMillis).forEach(slot -> keys.add(slot.key()));
+        for (KeyOrder order : orders) {
+            order.alive(part, nowMillis).forEach(slot -> keys.add(slot.key()));
         }
         return keys;
     }
 
-    private Reply.PageEntry newestEntry(Key key) {
+    static Reply.PageEntry newestEntry(List<KeyIndex> indexes, Key key) {
         IndexEntry newest = null;
         for (KeyIndex index : indexes) {
             Slot slot = index.find(key);
@@ -100,7 +118,7 @@ public final class KeyRangeScan {
         return pageEntryOf(Objects.requireNonNull(newest));
     }
 
-    static Reply.PageEntry pageEntryOf(IndexEntry entry) {
+    private static Reply.PageEntry pageEntryOf(IndexEntry entry) {
         // 0, because a delete takes effect at once, even if its timestamp is in the future.
         return entry.entry(entry.tombstone() ? 0 : entry.deadSinceMillis());
     }

@@ -1,83 +1,70 @@
 package dev.minidynamo.store.storage.index;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.index.IndexBucket.Slot;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds one page of the keys of a range whose cells have yet to move to an owner, with their newest
- * entries. Unlike a {@link KeyRangeScan}, it also finds tombstones. The {@link KeyOrder} lacks
- * these, so the scan goes through whole indexes. Usually it has none to go through.
+ * Finds one page of the keys of a range whose cells have yet to move to an owner. It is a {@link
+ * KeyRangeScan} that also finds tombstones and expired values. Usually it has no index to search.
+ *
+ * <p>The limit of the page counts all keys that the scan passes, so that a page does not search a
+ * whole store for its last few copies in transit. If more keys follow, the page ends with the last
+ * key that was passed, even if that key stays where it is.
  */
 public final class TransitScan {
-
-    /** About a millisecond of the event loop. */
-    private static final int ENTRIES_PER_STEP = 2_000;
 
     /** An index, and those of its entries that are in transit. */
     public record Source(KeyIndex index, Predicate<Slot> inTransit) {}
 
     private final Scheduler scheduler;
+    private final List<Source> sources;
+    private final List<KeyIndex> indexes;
     private final Request.ListKeys request;
-    private final NavigableMap<Key, IndexEntry> page;
+    private final List<PageEntry> found = new ArrayList<>();
 
-    /** The part of the range that is left after keys were dropped from a page that was too long. */
-    private KeyRange range;
-
-    private int keyBytes;
-    private boolean more;
-
-    public TransitScan(Scheduler scheduler, Request.ListKeys request) {
+    public TransitScan(Scheduler scheduler, List<Source> sources, Request.ListKeys request) {
         this.scheduler = scheduler;
+        this.sources = sources;
+        this.indexes = sources.stream().map(Source::index).toList();
         this.request = request;
-        this.page = new TreeMap<>(request.order());
-        this.range = request.range();
     }
 
-    /** Goes through the sources in their order, which has to be the order in which cells move. */
-    public void run(List<Source> sources, Consumer<Reply.Page> done) {
-        if (sources.isEmpty()) {
-            done.accept(
-                    new Reply.Page(
-                            page.values().stream().map(KeyRangeScan::pageEntryOf).toList(), more));
-            return;
+    public void run(Consumer<Reply.Page> done) {
+        List<KeyOrder> orders = new ArrayList<>();
+        for (Source source : sources) {
+            orders.add(source.index.order());
+            orders.add(source.index.tombstoneOrder());
         }
-        Source source = sources.getFirst();
-        Predicate<Slot> wanted = slot -> source.inTransit.test(slot) && slot.isIn(range);
-        IndexPageWalk.forEachPage(
-                scheduler,
-                leaf -> source.index.page(wanted, leaf, ENTRIES_PER_STEP),
-                (entries, next) -> {
-                    entries.forEach(this::add);
-                    next.run();
-                },
-                () -> run(sources.subList(1, sources.size()), done));
+        new KeyRangeScan(scheduler, orders, this::pass, request, KeyOrder.BEFORE_ALL_MILLIS)
+                .run(passed -> {
+                    if (passed.more()
+                            && (found.isEmpty()
+                                    || !found.getLast().equals(passed.entries().getLast()))) {
+                        found.add(passed.entries().getLast());
+                    }
+                    done.accept(new Reply.Page(found, passed.more()));
+                });
     }
 
-    private void add(IndexEntry entry) {
-        if (!range.contains(entry.key())) {
-            return;
+    /** Returns the newest entry of a key, and keeps it for the page if the key is in transit. */
+    private PageEntry pass(Key key) {
+        PageEntry entry = KeyRangeScan.newestEntry(indexes, key);
+        for (Source source : sources) {
+            Slot slot = source.index.find(key);
+            if (slot != null && source.inTransit.test(slot)) {
+                found.add(entry);
+                break;
+            }
         }
-        keyBytes += page.containsKey(entry.key()) ? 0 : entry.key().bytes().length;
-        page.merge(
-                entry.key(),
-                entry,
-                (one, other) -> other.version().isNewerThan(one.version()) ? other : one);
-        while (page.size() > request.limit() || keyBytes > KeyRangeScan.MAX_KEY_BYTES) {
-            Key last = page.lastKey();
-            page.remove(last);
-            keyBytes -= last.bytes().length;
-            range = request.reverse() ? range.after(last) : range.before(last.bytes());
-            more = true;
-        }
+        return entry;
     }
 }

@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.promises.lists;
 
 import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.cart;
 import static dev.minidynamo.simulation.story.StoryTerms.id;
 import static dev.minidynamo.simulation.story.StoryTerms.key;
 import static dev.minidynamo.simulation.story.StoryTerms.millis;
@@ -160,6 +161,59 @@ class ExportsHaveEveryWriteTest {
         assertThat(backwards.entries())
                 .extracting(Reply.PageEntry::key)
                 .isEqualTo(written.subList(15, 35).reversed());
+    }
+
+    /** The owners agree on the old value, and its delete lies beyond the first page of hints. */
+    @Test
+    void aPageEndsWhereAPageOfHintsEnds() {
+        List<Key> deleted = keysOfTheSameOwners("a", 3);
+        story.put(coordinator, MILK, "1 l", w(3));
+        whileAllOwnersAreDown(at -> {
+            deleted.forEach(key -> story.delete(at, key, w(2)));
+            story.delete(at, MILK, w(2));
+        });
+
+        assertThat(story.list(coordinator, StoryRange.ALL, 2, COMPLETE).entries()).isEmpty();
+    }
+
+    /** The list skips the deletes, while the hint of the only value reaches the owners. */
+    @Test
+    void aValueThatMovesIsFoundBehindAPageOfDeletes() {
+        List<Key> deleted = keysOfTheSameOwners("a", 3);
+        whileAllOwnersAreDown(at -> {
+            deleted.forEach(key -> story.delete(at, key, w(2)));
+            story.put(at, MILK, "1 l", w(2));
+        });
+        story.decideFates((to, request) -> {
+            if (fallbacks.contains(to)
+                    && request instanceof Request.ListKeys list
+                    && list.limit() == 1) {
+                story.after(millis(100), () -> story.resumeHints(to));
+                return RequestFate.queuedFor(millis(800));
+            }
+            return RequestFate.SENT;
+        });
+
+        assertThat(story.list(coordinator, StoryRange.ALL, 2, COMPLETE).entries())
+                .extracting(Reply.PageEntry::key)
+                .containsExactly(MILK);
+        assertThat(story.node(fallbacks.getFirst()).hints().find(MILK)).isNull();
+    }
+
+    private List<Key> keysOfTheSameOwners(String prefix, int count) {
+        return IntStream.range(0, 10_000)
+                .mapToObj(i -> key(prefix + i))
+                .filter(key -> story.preferenceList(key).subList(0, 3).containsAll(owners))
+                .limit(count)
+                .toList();
+    }
+
+    @Test
+    void aCartIsExportedWithAllItsValues() {
+        story.put(coordinator, cart("ann"), "milk", w(3));
+        story.put(fallbacks.getFirst(), cart("ann"), "tea", w(3));
+
+        assertThat(exported(COMPLETE)).containsExactlyInAnyOrder("milk", "tea");
     }
 
     @Test

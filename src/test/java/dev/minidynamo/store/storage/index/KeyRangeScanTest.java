@@ -23,9 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -109,6 +111,52 @@ class KeyRangeScanTest {
         }
 
         assertThat(keysOf(await(answer))).containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    /** Few copies of the store are in transit, as at the end of a handover. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void allPagesOfCellsInTransitVisitEachEntryAFewTimes(boolean reverse) {
+        List<Key> keys = numbered(20_000);
+        List<Cell> cells = List.of(VALUE, DELETED, expiringAt(1));
+        Set<Key> inTransit = new HashSet<>();
+        for (int i = 0; i < keys.size(); i++) {
+            if (i == keys.size() / 2) {
+                start(BLOCK_KEYS);
+            }
+            put(store, keys.get(i), cells.get(i % 3));
+            if (i < 2_000) {
+                put(hints, keys.get(i), cells.get(i / 3 % 3));
+            }
+            if (i < 2_000 || keys.get(i).token() % 1_000 == 0) {
+                inTransit.add(keys.get(i));
+            }
+        }
+        List<TransitScan.Source> sources =
+                List.of(
+                        new TransitScan.Source(hints, _ -> true),
+                        new TransitScan.Source(store, slot -> slot.token() % 1_000 == 0));
+        ListKeys request = new ListKeys(KeyRange.ALL, reverse, 500);
+        List<Key> found = new ArrayList<>();
+        int pages = 0;
+        Reply.Page page;
+        do {
+            List<Reply.Page> answer = new ArrayList<>();
+            Key after = found.isEmpty() ? null : found.getLast();
+            new TransitScan(loop.scheduler(new SimProcess()), sources, request.following(after))
+                    .run(answer::add);
+            page = await(answer);
+            found.addAll(keysOf(page));
+            pages++;
+        } while (page.more());
+
+        assertThat(pages).isEqualTo(keys.size() / request.limit());
+        assertThat(new HashSet<>(found).containsAll(inTransit)).isTrue();
+        assertThat(found)
+                .doesNotHaveDuplicates()
+                .isSortedAccordingTo(request.order())
+                .hasSizeLessThan(inTransit.size() + pages);
+        assertThat(store.entriesVisited + hints.entriesVisited).isLessThan(8L * keys.size());
     }
 
     @Test
