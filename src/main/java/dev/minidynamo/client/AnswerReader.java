@@ -15,10 +15,13 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads the answers that an import or export gets, token by token. In a process that lives for
@@ -29,6 +32,11 @@ import java.util.function.Supplier;
 public final class AnswerReader {
     private static final JsonFactory JSON = new JsonFactory();
 
+    private static final Pattern CURSOR = Pattern.compile("],\"cursor\":\"([^\"\\\\]+)\"");
+
+    /** Holds the cursor of the longest key, and the names of some unheard members. */
+    private static final int MAX_END_BYTES = 4096;
+
     private final JsonParser parser;
 
     private AnswerReader(JsonParser parser) {
@@ -37,6 +45,18 @@ public final class AnswerReader {
 
     public static @Nullable KeyPage page(byte[] body) {
         return read(body, AnswerReader::page);
+    }
+
+    /**
+     * Returns the cursor of a page without parsing its keys, if it follows them as a node writes
+     * it; otherwise null. No key or value can contain this text, because their quotes are escaped.
+     */
+    public static @Nullable String cursorAtEnd(byte[] body) {
+        int from = Math.max(0, body.length - MAX_END_BYTES);
+        Matcher cursor =
+                CURSOR.matcher(
+                        new String(body, from, body.length - from, StandardCharsets.ISO_8859_1));
+        return cursor.find() ? cursor.group(1) : null;
     }
 
     /** Leaves out the keys, versions and values of the results. */
