@@ -24,15 +24,18 @@ import tools.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
  * A command that sends requests to running servers. Subclasses pass each result both as text, to
- * {@link #printLine}, and as JSON, to {@link #json}; only the requested format is printed.
+ * {@link #printLine}, and as JSON, to {@link #json}; only the requested format is printed. Warnings
+ * have to come before the JSON, which repeats them.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class AbstractClientCommand implements Callable<Integer> {
@@ -49,6 +52,12 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     boolean json;
 
     @Spec private @Nullable CommandSpec spec;
+
+    /** The warnings that the next JSON has to repeat. */
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** The members that complete reads and lists have not heard. */
+    private List<String> unheard = List.of();
 
     /** Runs the command and returns its exit status. */
     abstract int run() throws IOException, InterruptedException;
@@ -116,12 +125,27 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         printLine(TerminalText.escape(text));
     }
 
-    /** Prints a value as JSON, if JSON was requested. */
+    /** Prints an object as JSON, with the warnings so far, if JSON was requested. */
     final void json(Object value) {
         if (json) {
             ObjectWriter indented = jsonWriter().with(SerializationFeature.INDENT_OUTPUT);
-            out().println(TerminalText.escapeJson(indented.writeValueAsString(value)));
+            out().println(
+                            TerminalText.escapeJson(
+                                    indented.writeValueAsString(withWarnings(value))));
         }
+    }
+
+    private Object withWarnings(Object value) {
+        if (warnings.isEmpty()
+                || !(JsonMapper.shared().valueToTree(value) instanceof ObjectNode result)) {
+            return value;
+        }
+        warnings.forEach(result.withArrayProperty("warnings")::add);
+        warnings.clear();
+        if (!unheard.isEmpty()) {
+            unheard.forEach(result.putArray("unheard")::add);
+        }
+        return result;
     }
 
     /**
@@ -153,13 +177,28 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 .println("mini-dynamo: " + TerminalText.escape(text));
     }
 
-    /** Warns if a write that the client has given up may still win. */
+    /** Prints a warning on the standard error, and keeps it for the JSON. */
+    final void warn(String text) {
+        warnings.add(text);
+        printError(text);
+    }
+
+    /** Prints a warning as a part of the text, or keeps it for the JSON. */
+    final void warnInResult(String text) {
+        warnings.add(text);
+        printEscaped(text);
+    }
+
+    /**
+     * Warns if a write that the client has given up may still win, or a read may have missed one.
+     */
     final void printWarningsOf(KeyClient nodes) {
         if (!nodes.warning().isEmpty()) {
-            printError(nodes.warning());
+            warn(nodes.warning());
         }
         if (!nodes.gaps().warning().isEmpty()) {
-            printError(nodes.gaps().warning());
+            warn(nodes.gaps().warning());
+            unheard = nodes.gaps().members();
         }
     }
 

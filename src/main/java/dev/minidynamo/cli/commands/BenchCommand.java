@@ -84,9 +84,7 @@ public final class BenchCommand extends AbstractClientCommand {
         if (remove) {
             return remove(client.patientClient());
         }
-        int status = measure();
-        printError("the keys stay for runs with --no-load; delete them with bench --remove.");
-        return status;
+        return measure();
     }
 
     private int measure() throws InterruptedException {
@@ -101,6 +99,7 @@ public final class BenchCommand extends AbstractClientCommand {
             }
         }
         sides.forEach(side -> printTable(side.name(), side.results()));
+        warn("the keys stay for runs with --no-load; delete them with bench --remove.");
         if (alone) {
             json(report(ours.results().getFirst()));
         } else {

@@ -88,6 +88,7 @@ public final class DeleteCommand extends AbstractKeyCommand {
     private int deleteMany(String beginning) {
         KeyClient nodes = client.patientClient();
         KeyDeletion deletion = new KeyDeletion(nodes, mode.addTo(KeyQuery.NONE.w(w)));
+        KeyDeletion.Result result;
         try (ProgressLine progress = progressLine()) {
             KeyDeletion.Count count =
                     deletion.count(
@@ -101,7 +102,7 @@ public final class DeleteCommand extends AbstractKeyCommand {
             if (count.keys() > 0 && !yes && !confirm(count.keys(), beginning)) {
                 throw new CommandException(FAILED, "nothing was deleted.");
             }
-            KeyDeletion.Result result =
+            result =
                     deletion.delete(
                             utf8(beginning),
                             count.selection(),
@@ -110,18 +111,16 @@ public final class DeleteCommand extends AbstractKeyCommand {
                                             keys / (double) Math.max(1, count.keys()),
                                             keys + " of " + count.keys() + " keys deleted"));
             progress.clear();
-            json(Map.of("deleted", result.deleted(), "kept", result.kept()));
-            if (result.kept() > 0) {
-                printLine(
-                        "keys that were written after the count, and are kept: "
-                                + result.kept()
-                                + ".");
-            }
-            printLine("keys deleted: " + result.deleted() + ".");
-            return OK;
         } finally {
             printWarningsOf(nodes);
         }
+        json(Map.of("deleted", result.deleted(), "kept", result.kept()));
+        if (result.kept() > 0) {
+            printLine(
+                    "keys that were written after the count, and are kept: " + result.kept() + ".");
+        }
+        printLine("keys deleted: " + result.deleted() + ".");
+        return OK;
     }
 
     private void note(byte[] found, int prefixLength) {

@@ -108,7 +108,7 @@ public final class ExportCommand extends AbstractClientCommand {
         } catch (IOException e) {
             return notWritten(e);
         } finally {
-            remarks.forEach(this::printError);
+            remarks.forEach(this::warn);
         }
         if (toFile) {
             json(Map.of("exported", written));

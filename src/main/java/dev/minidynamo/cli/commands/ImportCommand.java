@@ -232,13 +232,18 @@ public final class ImportCommand extends AbstractClientCommand {
     private void preview(ImportFile opened, ProgressLine progress) throws IOException {
         ChosenPrefixes chosen = new ChosenPrefixes(only);
         ImportCheck check = check(opened, chosen, progress);
-        chosen.warnings().forEach(this::printError);
+        chosen.warnings().forEach(this::warn);
         printEscaped(fileName() + " is " + opened.description() + ".");
         List<Map<String, String>> shown = new ArrayList<>();
         for (KeyLine entry : first) {
             String key = Key.of(entry.key()).toString();
             shown.add(new TreeMap<>(Map.of("key", key, "value", ImportCheck.beginningOf(entry))));
             printEscaped("  " + key + "  " + ImportCheck.beginningOf(entry));
+        }
+        if (largestValueBytes > USUAL_MAX_VALUE_BYTES) {
+            warnInResult(
+                    "the largest value has %d bytes. Nodes take more than 1 MiB only with the setting max-value-bytes."
+                            .formatted(largestValueBytes));
         }
         json(
                 new TreeMap<>(
@@ -255,11 +260,6 @@ public final class ImportCommand extends AbstractClientCommand {
                                 opened.ledger().byField(),
                                 "first",
                                 shown)));
-        if (largestValueBytes > USUAL_MAX_VALUE_BYTES) {
-            printLine(
-                    "the largest value has %d bytes. Nodes take more than 1 MiB only with the setting max-value-bytes."
-                            .formatted(largestValueBytes));
-        }
         check.summary().forEach(this::printEscaped);
         String keys = check.keys() == check.entries() ? "" : ", keys: " + check.keys();
         printLine("entries checked: " + check.entries() + keys + ". Nothing was stored.");
@@ -283,7 +283,7 @@ public final class ImportCommand extends AbstractClientCommand {
             progress.clear();
             printWarningsOf(nodes);
         }
-        chosen.warnings().forEach(this::printError);
+        chosen.warnings().forEach(this::warn);
         long skipped = counts.expired() + counts.alreadyThere() + (missing ? counts.repeated() : 0);
         json(
                 Map.of(

@@ -87,22 +87,22 @@ public final class StatusCommand extends AbstractRingCommand {
             }
         });
         String difference = BuildVersion.difference(versions);
-        json(new Result(rows, difference != null));
         printTable(rows);
-        processesToStop(reports.values()).forEach(this::printEscaped);
+        processesToStop(reports.values()).forEach(this::warnInResult);
         if (difference != null) {
-            printEscaped("The versions differ: " + difference + ".");
+            warnInResult("The versions differ: " + difference + ".");
         }
         if (!hidden.isEmpty()) {
-            printEscaped(
+            warnInResult(
                     "Only other nodes reach %s. For the missing figures, list every node in --url, such as --url=9001,9002,9003."
                             .formatted(String.join(", ", hidden)));
         }
         if (unauthorized) {
-            printError(
+            warn(
                     "a node answered 401: the figures require the secret; set DYNAMO_SECRET or"
                             + " --token.");
         }
+        json(new Result(rows, difference != null));
         if (rows.stream().allMatch(row -> NO_ANSWER.equals(row.get("state")))) {
             return UNREACHABLE;
         }

@@ -103,6 +103,29 @@ class KeyCommandsTest extends CommandLineFixture {
     }
 
     @Test
+    void theJsonOfACommandRepeatsItsWarnings() throws IOException {
+        String file = "" + Files.writeString(folder.resolve("keys.jsonl"), LINE);
+
+        assertThat(warningsOf("import", file)).isEmpty();
+        assertThat(warningsOf("import", "--only=b/", file)).contains("no key begins with");
+        assertThat(warningsOf("import", "--only=b/", "--dry-run", file))
+                .contains("no key begins with");
+        assertThat(warningsOf("export", "" + folder.resolve("keys.zip")))
+                .contains("despite its name");
+    }
+
+    private String warningsOf(String command, String... words) {
+        out.getBuffer().setLength(0);
+        assertThat(
+                        atNode(
+                                command,
+                                Stream.concat(Stream.of("--json"), Stream.of(words))
+                                        .toArray(String[]::new)))
+                .isZero();
+        return JsonMapper.shared().readTree(out.toString()).path("warnings").path(0).asString("");
+    }
+
+    @Test
     void aListHasBoundsADirectionAndALimit() throws IOException {
         store("diary/1", "diary/2", "diary/3", "diary/4", "diary/5", "e");
         String[] range = {"--prefix=diary/", "--start=diary/2", "--end=diary/5", "--limit=2"};

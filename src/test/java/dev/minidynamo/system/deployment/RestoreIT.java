@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -181,6 +182,15 @@ class RestoreIT {
                     .contains(
                             "n2 did not answer, so writes that no other node has stored were not"
                                     + " seen.");
+            String saved = "" + cluster.folder().resolve("saved.jsonl");
+            for (List<String> words :
+                    List.of(List.of("export", saved), List.of("delete", "--all", "--yes"))) {
+                List<String> arguments = new ArrayList<>(words);
+                arguments.addAll(List.of("--json", "--url=" + cluster.url("n1")));
+                assertThat(command(cluster, arguments.toArray(String[]::new)))
+                        .containsIgnoringWhitespaces(
+                                "\"unheard\":[\"n2\"]", "\"warnings\":[\"n2 did not answer");
+            }
         }
     }
 
