@@ -1,13 +1,12 @@
 package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.Disk;
-import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.storage.wal.ReserveState.Event;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
@@ -20,9 +19,7 @@ import java.util.function.Consumer;
  * the additional room, it does not create the reserve, because this could take the last space from
  * other nodes on the same disk.
  *
- * <p>The file contains random bytes, because a file system that compresses files reserves no space
- * for zeros. The same {@value #STEP_BYTES} bytes are repeated, because it takes long to generate
- * random bytes.
+ * <p>{@link ReserveState} has the states, and {@link ReserveFile} does the work on the disk.
  */
 public final class DiskSpaceReserve {
 
@@ -35,35 +32,19 @@ public final class DiskSpaceReserve {
     /** They leave at least this much, unless the reserve is tiny. */
     private static final long MIN_SMALL_FILES_BYTES = 4 << 10;
 
-    /**
-     * The number of random bytes that the file repeats. It is a prime number, so that no two blocks
-     * of the file are equal, and a file system cannot save space by storing equal blocks once.
-     */
-    private static final int STEP_BYTES = 1_000_003;
-
     private final NodeEnvironment environment;
     private final LogOptions options;
     private final Disk disk;
-    private final String path;
-    private boolean spaceShort;
+    private final ReserveFile file;
+
+    private ReserveState state = ReserveState.HAS_ROOM;
 
     /** The monotonic time at which a check has last found room again. */
     private long roomSinceMillis = Long.MIN_VALUE / 2;
 
     private boolean nearlyFull;
     private boolean measuring;
-    private boolean probing;
-    private boolean released;
     private boolean stopped;
-
-    /**
-     * How much of the reserve is still there, as the file or as free space, at the last check.
-     * Other programs can take the space that the file has freed. Written on the worker.
-     */
-    private volatile long leftBytes;
-
-    /** Whether a worker has deleted the file since the last check began. */
-    private volatile boolean deleted;
 
     /**
      * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
@@ -73,15 +54,14 @@ public final class DiskSpaceReserve {
         this.environment = environment;
         this.options = options;
         this.disk = environment.disk();
-        this.path = options.directory() + "/reserve";
-        this.leftBytes = options.reserveBytes();
+        this.file = new ReserveFile(environment, options);
     }
 
     // ---- on the event loop
 
     public void start() {
         if (options.reserveBytes() > 0) {
-            probing = true;
+            apply(Event.STARTED);
             probe();
         }
     }
@@ -91,7 +71,7 @@ public final class DiskSpaceReserve {
     }
 
     public boolean isShort() {
-        return spaceShort;
+        return state.isShort();
     }
 
     /**
@@ -99,7 +79,7 @@ public final class DiskSpaceReserve {
      * few records takes them after each check, and is full again a moment later.
      */
     public boolean wasShortLately() {
-        return spaceShort || environment.clock().monotonicMillis() - roomSinceMillis < PROBE_MILLIS;
+        return isShort() || environment.clock().monotonicMillis() - roomSinceMillis < PROBE_MILLIS;
     }
 
     public long bytes() {
@@ -121,7 +101,7 @@ public final class DiskSpaceReserve {
                             disk::usableBytes,
                             free -> {
                                 measuring = false;
-                                nearlyFull = spaceShort || free <= minFreeBytes;
+                                nearlyFull = isShort() || free <= minFreeBytes;
                             },
                             _ -> measuring = false);
         }
@@ -133,7 +113,7 @@ public final class DiskSpaceReserve {
      * need.
      */
     public boolean mayCopy(long bytes) {
-        return !spaceShort || options.reserveBytes() == 0 || bytes <= bytesForRecords();
+        return !isShort() || options.reserveBytes() == 0 || bytes <= bytesForRecords();
     }
 
     /** Returns what is left besides the copy of a whole segment; negative if that does not fit. */
@@ -143,15 +123,11 @@ public final class DiskSpaceReserve {
 
     /** Returns the most space that a full disk needs before it takes all records again. */
     public long missingBytes() {
-        return options.reserveBytes() - leftBytes + minRoomBytes();
-    }
-
-    private long minRoomBytes() {
-        return options.segmentBytes() / 16;
+        return options.reserveBytes() - file.leftBytes() + file.minRoomBytes();
     }
 
     private long bytesForRecords() {
-        return leftBytes - 2 * smallFilesBytes();
+        return file.leftBytes() - 2 * smallFilesBytes();
     }
 
     private long smallFilesBytes() {
@@ -167,14 +143,12 @@ public final class DiskSpaceReserve {
      * @return whether the reserve is deleted now, so that the write can be tried again
      */
     boolean onDiskFull(boolean urgent, DiskWorker worker) {
-        spaceShort = true;
-        probeLater();
-        if (!urgent || released || options.reserveBytes() == 0) {
-            return false;
+        boolean release = urgent && state != ReserveState.RELEASED && options.reserveBytes() > 0;
+        apply(release ? Event.URGENT_WRITE_REFUSED : Event.DISK_FULL);
+        if (release) {
+            worker.submit(file::delete, done -> {}, failure -> {});
         }
-        released = true;
-        worker.submit(this::release, done -> {}, failure -> {});
-        return true;
+        return release;
     }
 
     /** Runs a job that writes. If the disk is full, deletes the reserve and runs the job again. */
@@ -197,38 +171,37 @@ public final class DiskSpaceReserve {
 
     /** Keeps ordinary records from taking the space of the reserve, if a job has deleted it. */
     void checkIfDeleted() {
-        if (deleted) {
-            spaceShort = true;
-            probeLater();
+        if (file.wasDeleted()) {
+            apply(Event.DISK_FULL);
         }
     }
 
-    private void probeLater() {
-        if (!probing) {
-            probing = true;
+    /** Changes the state, and schedules the check that a disk without room needs. */
+    private void apply(Event event) {
+        boolean checkIsPending = state != ReserveState.HAS_ROOM && event != Event.FOUND_NO_ROOM;
+        state = state.after(event);
+        if (state.isShort() && !checkIsPending) {
             environment.scheduler().after(PROBE_MILLIS, this::probe);
         }
     }
 
     private void probe() {
         if (!stopped) {
-            boolean wasFull = spaceShort;
+            boolean wasFull = isShort();
             environment
                     .logWorker()
-                    .submit(() -> restore(wasFull), this::onProbed, failure -> onProbed(false));
+                    .submit(
+                            () -> file.restore(wasFull),
+                            this::onProbed,
+                            failure -> onProbed(false));
         }
     }
 
     private void onProbed(boolean hasRoom) {
-        probing = false;
-        if (spaceShort && hasRoom) {
+        if (isShort() && hasRoom) {
             roomSinceMillis = environment.clock().monotonicMillis();
         }
-        spaceShort = !hasRoom;
-        released &= !hasRoom;
-        if (!hasRoom) {
-            probeLater();
-        }
+        apply(hasRoom ? Event.FOUND_ROOM : Event.FOUND_NO_ROOM);
         checkIfDeleted();
     }
 
@@ -244,90 +217,13 @@ public final class DiskSpaceReserve {
         }
     }
 
-    /**
-     * Creates the reserve if it is missing.
-     *
-     * @param wasFull whether the disk has refused a write. If so, a test file is written too,
-     *     because a quota may refuse writes although the disk has room.
-     * @return whether there is room for some records besides the reserve
-     */
-    private boolean restore(boolean wasFull) throws IOException {
-        deleted = false;
-        long room = minRoomBytes();
-        long missing = isComplete() ? 0 : options.reserveBytes();
-        // The smaller reserve of an older release is overwritten, so its space counts as free.
-        long usable =
-                Math.min(disk.usableBytes(), missing + room) + (missing > 0 ? fileBytes() : 0);
-        leftBytes = options.reserveBytes() - Math.max(0, missing - usable);
-        if (usable < missing + room || (missing > 0 && !tryFill(path, missing))) {
-            return false;
-        }
-        boolean hasRoom = !wasFull || tryFill(path + ".tmp", room);
-        disk.delete(path + ".tmp");
-        if (!hasRoom && missing > 0) { // It counts as released, so no urgent write would delete it.
-            disk.delete(path);
-        }
-        disk.syncDirectory(options.directory());
-        return hasRoom;
-    }
-
-    /**
-     * Creates a file of {@code bytes} random bytes. If the disk is full, deletes the file and
-     * returns false.
-     */
-    private boolean tryFill(String file, long bytes) throws IOException {
-        try (DiskFile filled = disk.open(file)) {
-            byte[] random = new byte[(int) Math.min(STEP_BYTES, bytes)];
-            environment.random().nextBytes(random);
-            for (long at = 0; at < bytes; at += random.length) {
-                int length = (int) Math.min(random.length, bytes - at);
-                filled.write(at, ByteBuffer.wrap(random, 0, length));
-            }
-            filled.sync();
-            return true;
-        } catch (DiskFullException full) {
-            disk.delete(file);
-            return false;
-        }
-    }
-
-    /**
-     * Whether the reserve exists in its full size. A reserve of zeros, which older versions
-     * created, does not count.
-     */
-    private boolean isComplete() throws IOException {
-        if (!disk.exists(path)) {
-            return false;
-        }
-        try (DiskFile file = disk.open(path)) {
-            long lastPage = Math.max(0, options.reserveBytes() - FileChunk.PAGE);
-            return file.size() >= options.reserveBytes()
-                    && FileChunk.usedEnd(file, lastPage) > lastPage;
-        }
-    }
-
-    private long fileBytes() throws IOException {
-        if (!exists()) {
-            return 0;
-        }
-        try (DiskFile file = disk.open(path)) {
-            return file.size();
-        }
-    }
-
     /** Whether the file is there, so that its deletion would make room. */
     public boolean exists() throws IOException {
-        return disk.exists(path);
+        return file.exists();
     }
 
     /** Deletes the reserve; returns false if there was none. */
     boolean release() throws IOException {
-        boolean exists = disk.exists(path);
-        disk.delete(path);
-        if (exists) {
-            deleted = true;
-        }
-        disk.syncDirectory(options.directory());
-        return exists;
+        return file.delete();
     }
 }
