@@ -1,16 +1,8 @@
 package dev.minidynamo.store.catchup;
 
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.BackgroundRequests;
-import dev.minidynamo.store.merkle.MerkleSyncFactory;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.PartitionSync;
-import dev.minidynamo.store.merkle.PartitionSync.PeerResult;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Horizon;
-import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
@@ -18,19 +10,9 @@ import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-
 /**
- * Compares this replica with the other owners of its partitions, until it may answer for them.
- *
- * <p>{@link SyncSourceSelector} chooses the owners, and {@link CatchUpRule} decides whether they
- * were enough. After a change of the ring, {@link PartitionTransfer} copies from the earlier
- * owners.
+ * Drives the states of the node and of its partitions. It collects the events that change them, and
+ * starts the work that they call for. {@link #proceed} has the steps.
  */
 final class CatchUpLoop {
 
@@ -43,47 +25,37 @@ final class CatchUpLoop {
      */
     private static final long RETRY_MILLIS = 1_000;
 
-    private enum Phase {
+    /** What the loop is busy with. A {@link PartitionTransfer} runs beside these activities. */
+    private enum Activity {
         STOPPED,
-        /** Nothing can be compared now, or nothing needs to be. */
-        WAITING,
-        /** Some partitions are being compared with their owners, one owner after the other. */
+        IDLE,
+        /** Values that may have been deleted are set aside and dropped. */
+        DROPPING,
+        /** Partitions are compared with their other owners. */
         COMPARING,
-        /** The results are being evaluated and written to disk; a pause may follow. */
-        CONCLUDING
+        /** The next comparison waits, so that clients are not slowed down. */
+        PAUSING,
+        /** Everything has been compared, and the files are being written. */
+        FINISHING
     }
 
-    private final PartitionTransfer transfer;
-
-    private final PurgeHorizon horizon;
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
-    private final MerkleTree tree;
-    private final MerkleSyncFactory syncs;
-    private final FailureDetector failureDetector;
-    private final StartupReadEligibility startup;
-    private final UnfinishedRingChanges earlierRings;
-    private final PartitionCatchUpTracker partitions;
-    private final OutdatedCellDropper dropper;
-    private final FolderHistoryCheck history;
+    private final PurgeHorizon horizon;
     private final Scheduler scheduler;
 
-    private final SyncSourceSelector sources;
+    private final NodeStateTracker node;
+    private final PartitionStateTracker partitions;
+
+    private final FolderHistoryCheck history;
+    private final OutdatedCellDropper dropper;
+    private final PartitionComparer comparer;
+    private final PartitionTransfer transfer;
     private final PeerRingChangePoller ringChangePoller;
 
-    /**
-     * The partitions for which a comparison has shown that fewer than N-W+1 of the other owners may
-     * answer reads. While this node catches up after its start, the next comparison also includes
-     * owners that have to catch up themselves.
-     */
-    private final BitSet askAll = new BitSet();
-
-    private Phase phase = Phase.STOPPED;
+    private Activity activity = Activity.STOPPED;
     private Scheduler.Timer timer = () -> {};
-
-    /** The current or last comparison. */
-    private PartitionSync comparison;
 
     /** Whether this node started empty or from a backup, so it may have forgotten rings. */
     private boolean mayHaveLostRings;
@@ -92,68 +64,73 @@ final class CatchUpLoop {
             NodeId self,
             Ring ring,
             WalStore store,
-            MerkleTree tree,
-            MerkleSyncFactory syncs,
-            BackgroundRequests requests,
-            FailureDetector failureDetector,
-            StartupReadEligibility startup,
-            UnfinishedRingChanges earlierRings,
-            PartitionCatchUpTracker partitions,
-            OutdatedCellDropper dropper,
-            FolderHistoryCheck history,
             Scheduler scheduler,
-            Clock clock) {
+            NodeStateTracker node,
+            PartitionStateTracker partitions,
+            FolderHistoryCheck history,
+            OutdatedCellDropper dropper,
+            PartitionComparer comparer,
+            PartitionTransfer transfer,
+            PeerRingChangePoller ringChangePoller) {
         this.self = self;
         this.ring = ring;
         this.store = store;
-        this.tree = tree;
-        this.syncs = syncs;
-        this.failureDetector = failureDetector;
-        this.startup = startup;
-        this.earlierRings = earlierRings;
-        this.partitions = partitions;
-        this.dropper = dropper;
-        this.history = history;
-        this.scheduler = scheduler;
         this.horizon = store.horizon();
-        this.sources = new SyncSourceSelector(self, ring, failureDetector, startup);
-        this.ringChangePoller = new PeerRingChangePoller(self, ring, requests, failureDetector);
-        this.comparison = new PartitionSync(syncs, Map.of());
-        this.transfer =
-                new PartitionTransfer(
-                        syncs, partitions, earlierRings, scheduler, clock, this::proceed);
+        this.scheduler = scheduler;
+        this.node = node;
+        this.partitions = partitions;
+        this.history = history;
+        this.dropper = dropper;
+        this.comparer = comparer;
+        this.transfer = transfer;
+        this.ringChangePoller = ringChangePoller;
         this.mayHaveLostRings = !ring.contains(self);
-        if (startup.mayLackAnything()) {
+        if (node.state().mustCompareAll()) {
             markAllLost();
         }
     }
 
-    private void markAllLost() {
-        mayHaveLostRings = true;
-        partitions.markLost(PartitionSets.range(0, Ring.PARTITIONS));
-    }
-
     void start() {
-        startup.persistIfBehind(() -> {
-            phase = Phase.WAITING;
+        node.start(() -> {
+            activity = Activity.IDLE;
             timer = scheduler.every(PERIOD_MILLIS, this::proceed);
             proceed();
         });
     }
 
     void stop() {
-        stopComparing();
-        phase = Phase.STOPPED;
+        cancelFetching();
+        activity = Activity.STOPPED;
         timer.cancel();
     }
 
-    private void stopComparing() {
-        transfer.cancel();
-        if (phase == Phase.COMPARING) {
-            comparison.cancel();
-            phase = Phase.WAITING;
+    /** Goes through the steps, as far as they can be taken now. May be called at any time. */
+    void proceed() {
+        if (activity == Activity.STOPPED) {
+            return;
+        }
+        // A node that cannot tell which folders have the true history must not fill its own.
+        checkForMissedRemoval();
+        history.askIfRefused();
+        if (!node.isCaughtUp() && history.isUndecided()) {
+            return;
+        }
+
+        // The work begins once the node knows what it lacks, and would know it after a crash too.
+        findLosses();
+        if (node.state().isAskingPeers() || !partitions.areLossesSaved()) {
+            return;
+        }
+
+        // Deleted values go first, because a node that has caught up would serve them.
+        if (horizon.isBehind()) {
+            dropOutdatedValues();
+        } else {
+            fetchMissingData();
         }
     }
+
+    // ---- events
 
     /**
      * Adapts to a change of the ring. This node has to copy the partitions that are new to it from
@@ -167,14 +144,14 @@ final class CatchUpLoop {
      *     have used the new ring before
      */
     void ringChanged(Ring before, boolean agreed) {
-        boolean behind = startup.mayLackAnything() && before.members().contains(self);
+        boolean wasCatchingUp = node.state().mustCompareAll() && before.members().contains(self);
         partitions.ringChanged(before);
         history.ringChanged(before);
-        if (behind || (mayHaveLostRings && !agreed)) {
+        if (wasCatchingUp || (mayHaveLostRings && !agreed)) {
             markAllLost();
         }
         ringChangePoller.ringChanged();
-        stopComparing();
+        cancelFetching();
         proceed();
     }
 
@@ -184,217 +161,121 @@ final class CatchUpLoop {
      */
     void observeHorizon(NodeId member, @Nullable Horizon reported) {
         horizon.observe(member, reported);
-        checkIfBehind();
-        if (startup.isPassed()) {
+        checkForMissedRemoval();
+        if (node.isCaughtUp()) {
             horizon.recordRemoval(horizon.highest().removed());
         }
     }
 
     /** Stops answering at once if this node's folder turns out to be from before a removal. */
-    private void checkIfBehind() {
+    private void checkForMissedRemoval() {
         boolean wasBehind = horizon.isBehind();
         history.weighEvidence();
         if (horizon.isBehind() && !wasBehind) {
-            startup.fallBehind();
+            node.missedARemoval();
             markAllLost();
-            stopComparing();
+            cancelFetching();
         }
     }
 
-    // ---- the comparisons
-
-    /**
-     * Records new damage and what the peers have reported since the last call, and starts to
-     * compare all partitions that can be compared now. Does not start a comparison while another
-     * one is under way.
-     */
-    void proceed() {
-        if (phase == Phase.STOPPED) {
-            return;
-        }
-        checkIfBehind();
-        history.askIfRefused();
-        if (!startup.isPassed() && history.isUndecided()) {
-            return;
-        }
-        startup.recordIfBlank();
+    /** Looks for damaged records, and for the answers of peers that show an old folder. */
+    private void findLosses() {
+        node.recordIfBlank();
         partitions.markDamagedAsLost();
-        sources.recordPeersBehind();
-        partitions.persistLosses(this::proceed);
-        checkStartup();
-        if (startup.isAskingPeers() || !partitions.isPersisted()) {
-            return;
-        }
-        if (horizon.isBehind()) {
-            dropOutdated();
-            return;
-        }
-        transfer.proceed();
-        if (phase == Phase.WAITING) {
-            pollRingChange();
-            if (!startup.isPassed() || !partitions.toCompare().isEmpty()) {
-                compareNext();
-            }
-        }
-    }
-
-    private void checkStartup() {
-        if (startup.isAskingPeers()) {
-            startup.compareWithPeers();
-            if (startup.mayLackAnything()) {
+        comparer.recordPeersBehind();
+        partitions.saveLosses(this::proceed);
+        if (node.state().isAskingPeers()) {
+            node.checkFolderAge();
+            if (node.state().mustCompareAll()) {
                 markAllLost();
             }
         }
     }
 
+    private void markAllLost() {
+        mayHaveLostRings = true;
+        partitions.markLost(PartitionSets.range(0, Ring.PARTITIONS));
+    }
+
+    // ---- work
+
     /**
      * Drops the values that may have been deleted. Before that, the folder must say that it lacks
      * data. A node outside the ring keeps its data.
      */
-    private void dropOutdated() {
-        if (phase == Phase.WAITING && ring.contains(self)) {
-            phase = Phase.CONCLUDING;
-            Runnable next =
-                    () -> scheduler.after(horizon.isBehind() ? RETRY_MILLIS : 0, this::compareMore);
+    private void dropOutdatedValues() {
+        if (activity == Activity.IDLE && ring.contains(self)) {
+            activity = Activity.DROPPING;
+            Runnable next = () -> pause(horizon.isBehind() ? RETRY_MILLIS : 0);
             store.clockFile().setSynchronised(false, () -> dropper.drop(next));
         }
     }
 
-    private void pollRingChange() {
-        if (!startup.isPassed()) {
+    private void fetchMissingData() {
+        transfer.proceed(this::proceed);
+        if (activity != Activity.IDLE) {
             return;
         }
-        if (!partitions.isChanging()) {
-            history.ringChangeEnded();
-            return;
-        }
-        ringChangePoller.ask();
-        boolean ended =
-                earlierRings.isEmpty()
-                        ? ringChangePoller.haveHandedOver()
-                        : ringChangePoller.haveFinished()
-                                && partitions.pending().isEmpty()
-                                && tree.notOwned() == 0;
-        if (ended) {
-            partitions.changeEnded();
-        }
-    }
-
-    /**
-     * Starts to compare each partition for which the owners that {@link SyncSourceSelector}
-     * requires can be asked.
-     */
-    private void compareNext() {
-        Map<NodeId, BitSet> toAsk = new TreeMap<>();
-        BitSet all = new BitSet();
-        for (BitSet group : byOwners(partitions.toCompare(), List.of())) {
-            List<NodeId> others = sources.otherOwners(group.nextSetBit(0));
-            List<NodeId> asked = sources.toAsk(others, group.intersects(askAll));
-            List<PeerResult> expected =
-                    others.stream().map(owner -> expectedResult(owner, asked)).toList();
-            boolean mayDoWithout = sources.mayDoWithout(others, asked::contains);
-            if (CatchUpRule.decide(expected, sources.needed(), mayDoWithout).isCaughtUp()) {
-                all.or(group);
-                asked.forEach(owner -> toAsk.computeIfAbsent(owner, _ -> new BitSet()).or(group));
-            }
-        }
-        long changes = partitions.changes();
-        phase = Phase.COMPARING;
-        comparison = new PartitionSync(syncs, toAsk);
-        comparison.start(() -> {
-            phase = Phase.CONCLUDING;
-            partitions.markDamagedAsLost();
-            if (changes == partitions.changes()) {
-                conclude(all);
+        if (node.isCaughtUp()) {
+            if (partitions.isChanging()) {
+                ringChangePoller.poll();
             } else {
-                endComparison();
+                history.ringChangeEnded();
             }
-        });
-    }
-
-    /** Returns what a comparison with these owners will yield for one owner, if no round fails. */
-    private PeerResult expectedResult(NodeId owner, List<NodeId> asked) {
-        if (!asked.contains(owner)) {
-            return PeerResult.NOT_ASKED;
         }
-        return failureDetector.mayAnswer(owner) ? PeerResult.ANSWERS : PeerResult.BEHIND;
-    }
-
-    /** Splits partitions into groups that have the same owners, and are alike in other sets. */
-    private List<BitSet> byOwners(BitSet partitionSet, List<BitSet> others) {
-        List<BitSet> sets = new ArrayList<>(others);
-        ring.nodes().forEach(member -> sets.add(ring.ownedBy(member)));
-        return PartitionSets.alike(partitionSet, sets);
-    }
-
-    private void conclude(BitSet compared) {
-        List<BitSet> sets = new ArrayList<>(List.of(partitions.gained()));
-        sets.addAll(comparison.resultSets());
-        byOwners(compared, sets).forEach(this::evaluate);
-        boolean progress = !PartitionSets.without(compared, partitions.toCompare()).isEmpty();
-        progress |= partitions.recordCopied(comparison.rounds(), partitions.toCopy());
-        if (earlierRings.isEmpty() && ringChangePoller.haveHandedOver()) {
-            partitions.changeEnded();
-        }
-        if (!startup.isPassed() && (partitions.toCompare().isEmpty() || lacksOnlyRoom(compared))) {
-            finish();
-        } else if (comparison.lackedOnlyRoom()) {
-            scheduler.after(RETRY_MILLIS, this::compareMore);
-        } else if (progress || comparison.hasMore()) {
-            scheduler.after(comparison.pauseMillis(), this::compareMore);
-        } else {
-            endComparison();
+        if (!node.isCaughtUp() || !partitions.toCompare().isEmpty()) {
+            activity = Activity.COMPARING;
+            comparer.start(this::onCompared);
         }
     }
 
-    /**
-     * Whether this node has compared everything except what it has no room to store. It then
-     * answers for the other partitions, so that reads go on, and takes part in the removal of dead
-     * entries, which makes room (P9).
-     */
-    private boolean lacksOnlyRoom(BitSet compared) {
-        return PartitionSets.without(partitions.toCompare(), compared).isEmpty()
-                && comparison.lackedOnlyRoom();
-    }
-
-    /** Decides whether partitions that are alike have been compared with enough owners. */
-    private void evaluate(BitSet group) {
-        int partition = group.nextSetBit(0);
-        List<NodeId> others = sources.otherOwners(partition);
-        Function<NodeId, PeerResult> result = owner -> comparison.result(partition, owner);
-        boolean lackedNothing =
-                startup.mayAnswer() == ReadEligibility.BLANK || !partitions.gained().get(partition);
-        boolean mayDoWithout =
-                lackedNothing
-                        && sources.mayDoWithout(others, owner -> result.apply(owner).isCompared());
-        List<PeerResult> results = others.stream().map(result).toList();
-        switch (CatchUpRule.decide(results, sources.needed(), mayDoWithout)) {
-            case HAS_ALL_WRITES -> partitions.compared(group, true);
-            case HAS_WHAT_OWNERS_HAVE -> partitions.compared(group, false);
-            case ASK_ALL -> askAll.or(group);
-            case REPEAT -> askAll.andNot(group);
+    private void onCompared(PartitionComparer.Outcome outcome) {
+        if (outcome != PartitionComparer.Outcome.OUTDATED) {
+            ringChangePoller.endChangeFromUnknownRing();
+        }
+        switch (outcome) {
+            case COMPARED_ALL -> finish();
+            case PROGRESS -> pause(comparer.pauseMillis());
+            case NO_ROOM -> pause(RETRY_MILLIS);
+            case NO_PROGRESS, OUTDATED -> switchTo(Activity.IDLE);
         }
     }
 
+    /** Lets the node answer, unless it loses data or the ring changes while a file is written. */
     private void finish() {
+        switchTo(Activity.FINISHING);
         long changes = partitions.changes();
-        partitions.write(() -> {
+        partitions.saveComplete(() -> {
             if (changes == partitions.changes()) {
-                startup.caughtUp(this::endComparison);
+                node.comparedAll(() -> switchTo(Activity.IDLE));
             } else {
-                endComparison();
+                switchTo(Activity.IDLE);
             }
         });
     }
 
-    private void endComparison() {
-        if (phase == Phase.CONCLUDING) {
-            phase = Phase.WAITING;
+    private void pause(long millis) {
+        switchTo(Activity.PAUSING);
+        scheduler.after(
+                millis,
+                () -> {
+                    switchTo(Activity.IDLE);
+                    proceed();
+                });
+    }
+
+    private void cancelFetching() {
+        transfer.cancel();
+        if (activity == Activity.COMPARING) {
+            comparer.cancel();
+            activity = Activity.IDLE;
         }
     }
 
-    private void compareMore() {
-        endComparison();
-        proceed();
+    /** Changes the activity from a callback, which may run after the loop has been stopped. */
+    private void switchTo(Activity next) {
+        if (activity != Activity.STOPPED) {
+            activity = next;
+        }
     }
 }

@@ -40,7 +40,7 @@ public final class FolderHistoryCheck {
     private final NodeId self;
     private final Ring ring;
     private final PurgeHorizon horizon;
-    private final StartupReadEligibility startup;
+    private final NodeStateTracker node;
     private final OutdatedCellDropper dropper;
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
@@ -63,7 +63,7 @@ public final class FolderHistoryCheck {
             NodeId self,
             Ring ring,
             PurgeHorizon horizon,
-            StartupReadEligibility startup,
+            NodeStateTracker node,
             OutdatedCellDropper dropper,
             BackgroundRequests requests,
             FailureDetector failureDetector,
@@ -71,7 +71,7 @@ public final class FolderHistoryCheck {
         this.self = self;
         this.ring = ring;
         this.horizon = horizon;
-        this.startup = startup;
+        this.node = node;
         this.dropper = dropper;
         this.requests = requests;
         this.failureDetector = failureDetector;
@@ -108,10 +108,10 @@ public final class FolderHistoryCheck {
         return new RemovalEvidence(
                 members,
                 members(member -> horizon.hasConsented(member, removal)).size(),
-                startup.hasGoneBack(),
+                node.hasGoneBack(),
                 joining || !ring.contains(self),
-                startup.isFilling(),
-                startup.isPassed() && members == ring.members().config().n(),
+                node.isFilling(),
+                node.isCaughtUp() && members == ring.members().config().n(),
                 holdsOlderCell || horizon.own().removed() > 0);
     }
 

@@ -24,7 +24,7 @@ final class OnDemandPartitionCopier {
     private static final int MAX_CONCURRENT_COPIES = 256;
 
     private final MerkleSyncFactory syncs;
-    private final PartitionCatchUpTracker partitions;
+    private final PartitionStateTracker partitions;
     private final UnfinishedRingChanges earlierRings;
 
     /** The actions that wait for a partition that is being copied, by partition. */
@@ -32,7 +32,7 @@ final class OnDemandPartitionCopier {
 
     OnDemandPartitionCopier(
             MerkleSyncFactory syncs,
-            PartitionCatchUpTracker partitions,
+            PartitionStateTracker partitions,
             UnfinishedRingChanges earlierRings) {
         this.syncs = syncs;
         this.partitions = partitions;
@@ -75,7 +75,7 @@ final class OnDemandPartitionCopier {
                 if (changes == partitions.changes()) {
                     partitions.recordCopied(List.of(round), selection);
                 }
-                if (open.isEmpty() || !partitions.isToCopy(partition)) {
+                if (open.isEmpty() || !partitions.isOnlyToCopy(partition)) {
                     open.forEach(MerkleSync::cancel);
                     end(partition);
                 }

@@ -58,11 +58,17 @@ final class OutdatedCellDropper {
     private final Clock clock;
     private final PurgeHorizon horizon;
 
-    /** Whether all cells of the current pass could be dropped or kept so far. */
-    private boolean decided;
+    /** How the current pass over the old cells has gone so far. */
+    private enum Pass {
+        /** Each cell could be dropped or kept. */
+        DECIDED,
+        /** A cell could be neither dropped nor kept yet, so another pass is needed. */
+        UNDECIDED,
+        /** Cells could not be set aside, so this pass reads no more, and another one is needed. */
+        BLOCKED
+    }
 
-    /** Whether the current pass has failed to set cells aside. It then reads no more of them. */
-    private boolean blocked;
+    private Pass pass = Pass.DECIDED;
 
     /** The number of copies and hints that were dropped since the start. */
     long cellsDropped;
@@ -93,13 +99,13 @@ final class OutdatedCellDropper {
     void drop(Runnable done) {
         long removed = horizon.highest().removed();
         List<DroppableCells> all = all();
-        blocked = false;
-        decided = all.stream().noneMatch(cells -> cells.isWritingBefore(removed));
+        boolean isWriting = all.stream().anyMatch(cells -> cells.isWritingBefore(removed));
+        pass = isWriting ? Pass.UNDECIDED : Pass.DECIDED;
         Scheduler.forEach(
                 all,
                 (cells, end) -> drop(cells, removed, end),
                 () -> {
-                    if (decided) {
+                    if (pass == Pass.DECIDED) {
                         horizon.consentTo(removed);
                     }
                     horizon.whenDurable(done);
@@ -143,11 +149,17 @@ final class OutdatedCellDropper {
             List<NodeId> owners = ring.owners(cell.key());
             if (owners.stream().anyMatch(owner -> mayHaveRemoved(owner, cell))) {
                 outdated.add(cell);
-            } else {
-                decided &= owners.stream().allMatch(horizon::hasMessageFrom);
+            } else if (!owners.stream().allMatch(horizon::hasMessageFrom)) {
+                markUndecided();
             }
         }
         return outdated;
+    }
+
+    private void markUndecided() {
+        if (pass == Pass.DECIDED) {
+            pass = Pass.UNDECIDED;
+        }
     }
 
     private boolean mayHaveRemoved(NodeId owner, IndexEntry cell) {
@@ -180,7 +192,7 @@ final class OutdatedCellDropper {
             Predicate<IndexEntry> isExpired =
                     cell -> cell.deadSinceMillis() < now && failureDetector.knowsMostClocks();
             List<IndexEntry> expired = unread.stream().filter(isExpired).toList();
-            unread.removeIf(cell -> blocked || isExpired.test(cell));
+            unread.removeIf(cell -> pass == Pass.BLOCKED || isExpired.test(cell));
             Scheduler.forEach(
                     expired, (cell, end) -> cells.dropDead(cell, counting(end)), this::readNext);
         }
@@ -202,14 +214,13 @@ final class OutdatedCellDropper {
                 batch.add(new KeyCell(entry.key(), cell));
                 batchBytes += MerkleSync.bytesOf(batch.getLast());
             } else { // It was replaced meanwhile, or is damaged. The next pass looks again.
-                decided = false;
+                markUndecided();
             }
         }
 
         private void onSetAside(boolean durable) {
             if (!durable) {
-                decided = false;
-                blocked = true;
+                pass = Pass.BLOCKED;
                 done.run();
                 return;
             }
@@ -222,8 +233,11 @@ final class OutdatedCellDropper {
 
         private Consumer<Boolean> counting(Runnable end) {
             return gone -> {
-                decided &= gone;
-                cellsDropped += gone ? 1 : 0;
+                if (gone) {
+                    cellsDropped++;
+                } else {
+                    markUndecided();
+                }
                 end.run();
             };
         }

@@ -29,6 +29,13 @@ final class OwnershipHandoff {
     /** The minimum pause between two batches, which leaves time for clients. */
     private static final long PAUSE_MILLIS = 20;
 
+    private enum Phase {
+        IDLE,
+        SENDING,
+        PAUSING,
+        STOPPED
+    }
+
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
@@ -41,10 +48,12 @@ final class OwnershipHandoff {
 
     private final Deque<Long> tokens = new ArrayDeque<>();
     private int cursor;
+    private Phase phase = Phase.IDLE;
+
+    /** The unfinished copies of the current batch, plus one until all have been sent. */
     private int underWay;
-    private boolean progressed;
-    private boolean stopped;
-    private boolean pausing;
+
+    private long handedOverBeforeBatch;
 
     /** The number of copies that this node has handed over and deleted since it started. */
     long handedOver;
@@ -71,14 +80,14 @@ final class OwnershipHandoff {
     }
 
     void stop() {
-        stopped = true;
+        phase = Phase.STOPPED;
     }
 
     /**
      * Hands over the next copies, unless some are still under way or have just been handed over.
      */
     void handOverBatch() {
-        if (underWay > 0 || pausing || tree.notOwned() == 0) {
+        if (phase != Phase.IDLE || tree.notOwned() == 0) {
             return;
         }
         BitSet notOwned = tree.partitionsNotOwned();
@@ -93,7 +102,8 @@ final class OwnershipHandoff {
                         .forEach(tokens::add);
             }
         }
-        progressed = false;
+        phase = Phase.SENDING;
+        handedOverBeforeBatch = handedOver;
         underWay = 1;
         next(new DiskReadPacer(scheduler, clock));
     }
@@ -104,7 +114,7 @@ final class OwnershipHandoff {
 
     private void next(DiskReadPacer pacer) {
         Long token = tokens.poll();
-        if (token == null || stopped) {
+        if (token == null || phase == Phase.STOPPED) {
             ended(false);
             return;
         }
@@ -120,7 +130,7 @@ final class OwnershipHandoff {
 
     private void dropIf(boolean everyOwnerHasIt, KeyCell stored) {
         // After another change of the ring, this node may own the copy again.
-        if (everyOwnerHasIt && !stopped && !ring.isOwner(self, stored.key())) {
+        if (everyOwnerHasIt && phase != Phase.STOPPED && !ring.isOwner(self, stored.key())) {
             store.remove(stored, this::ended);
         } else {
             ended(false);
@@ -128,18 +138,24 @@ final class OwnershipHandoff {
     }
 
     private void ended(boolean dropped) {
-        progressed |= dropped;
         handedOver += dropped ? 1 : 0;
         underWay--;
-        if (underWay == 0 && progressed && !stopped) {
-            pausing = true;
+        if (underWay > 0 || phase == Phase.STOPPED) {
+            return;
+        }
+        if (handedOver == handedOverBeforeBatch) {
+            phase = Phase.IDLE;
+        } else {
+            phase = Phase.PAUSING;
             long millis = batchSize() * 1_000L / maxKeysPerSecond;
             scheduler.after(Math.max(PAUSE_MILLIS, millis), this::resume);
         }
     }
 
     private void resume() {
-        pausing = false;
-        handOverBatch();
+        if (phase == Phase.PAUSING) {
+            phase = Phase.IDLE;
+            handOverBatch();
+        }
     }
 }

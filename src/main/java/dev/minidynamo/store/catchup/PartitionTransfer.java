@@ -33,11 +33,10 @@ final class PartitionTransfer {
     private static final long RETRY_MILLIS = 1_000;
 
     private final MerkleSyncFactory syncs;
-    private final PartitionCatchUpTracker partitions;
+    private final PartitionStateTracker partitions;
     private final UnfinishedRingChanges earlierRings;
     private final Scheduler scheduler;
     private final Clock clock;
-    private final Runnable roundEnded;
 
     /** The earlier owners; the one whose last turn is longest ago comes first. */
     private final Map<NodeId, Source> sources = new LinkedHashMap<>();
@@ -57,22 +56,17 @@ final class PartitionTransfer {
         long retryMillis = Long.MIN_VALUE;
     }
 
-    /**
-     * @param roundEnded runs when {@link #proceed} should be called again
-     */
     PartitionTransfer(
             MerkleSyncFactory syncs,
-            PartitionCatchUpTracker partitions,
+            PartitionStateTracker partitions,
             UnfinishedRingChanges earlierRings,
             Scheduler scheduler,
-            Clock clock,
-            Runnable roundEnded) {
+            Clock clock) {
         this.syncs = syncs;
         this.partitions = partitions;
         this.earlierRings = earlierRings;
         this.scheduler = scheduler;
         this.clock = clock;
-        this.roundEnded = roundEnded;
     }
 
     /** Ends all rounds. Their answers are ignored. */
@@ -85,8 +79,12 @@ final class PartitionTransfer {
         sources.clear();
     }
 
-    /** Starts the next round, unless a round with a fast owner is under way. */
-    void proceed() {
+    /**
+     * Starts the next round, unless a round with a fast owner is under way.
+     *
+     * @param roundEnded runs after that round, when this method should be called again
+     */
+    void proceed(Runnable roundEnded) {
         long now = clock.monotonicMillis();
         if (partitions.toCopy().isEmpty()
                 || now < pausedUntilMillis
@@ -94,9 +92,7 @@ final class PartitionTransfer {
                         .anyMatch(source -> source.round != null && !source.round.isSlow())) {
             return;
         }
-        Map<NodeId, BitSet> wanted =
-                earlierRings.sources(
-                        PartitionSets.without(partitions.toCopy(), partitions.toCompare()));
+        Map<NodeId, BitSet> wanted = earlierRings.sources(partitions.onlyToCopy());
         wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
         for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
             Source source = next.getValue();
@@ -106,7 +102,7 @@ final class PartitionTransfer {
             }
             source.slice = nextSlice(PartitionSets.without(available, source.tried));
             if (!source.slice.isEmpty()) {
-                begin(next.getKey(), source);
+                begin(next.getKey(), source, roundEnded);
                 return;
             }
             source.tried.clear(); // The owner lacks too much now.
@@ -132,7 +128,7 @@ final class PartitionTransfer {
         return slice;
     }
 
-    private void begin(NodeId peer, Source source) {
+    private void begin(NodeId peer, Source source, Runnable roundEnded) {
         sources.remove(peer);
         sources.put(peer, source);
         long changes = partitions.changes();
@@ -145,11 +141,11 @@ final class PartitionTransfer {
                 partitions.recordCopied(List.of(round), source.slice);
                 source.tried.or(round.hasMore ? round.compared : source.slice);
             }
-            end(source, round);
+            end(source, round, roundEnded);
         });
     }
 
-    private void end(Source source, MerkleSync round) {
+    private void end(Source source, MerkleSync round, Runnable roundEnded) {
         long now = clock.monotonicMillis();
         source.round = null;
         source.slice = new BitSet();

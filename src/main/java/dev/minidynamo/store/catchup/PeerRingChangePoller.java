@@ -2,6 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds out whether the other members have ended their part of a change of the ring.
+ * Ends a change of the ring on this node, once all members have done their part of it.
  *
  * <p>A member that no longer owns some of its copies hands them over to all owners ({@link
  * OwnershipHandoff}). A member that became an owner copies the partition from its earlier owners
@@ -22,6 +23,9 @@ final class PeerRingChangePoller {
 
     private final NodeId self;
     private final Ring ring;
+    private final MerkleTree tree;
+    private final PartitionStateTracker partitions;
+    private final UnfinishedRingChanges earlierRings;
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
 
@@ -31,9 +35,18 @@ final class PeerRingChangePoller {
     private boolean asking;
 
     PeerRingChangePoller(
-            NodeId self, Ring ring, BackgroundRequests requests, FailureDetector failureDetector) {
+            NodeId self,
+            Ring ring,
+            MerkleTree tree,
+            PartitionStateTracker partitions,
+            UnfinishedRingChanges earlierRings,
+            BackgroundRequests requests,
+            FailureDetector failureDetector) {
         this.self = self;
         this.ring = ring;
+        this.tree = tree;
+        this.partitions = partitions;
+        this.earlierRings = earlierRings;
         this.requests = requests;
         this.failureDetector = failureDetector;
     }
@@ -42,7 +55,27 @@ final class PeerRingChangePoller {
         reports.clear();
     }
 
-    boolean haveHandedOver() {
+    /** Asks the members for their progress, and ends the change if nothing is left to do. */
+    void poll() {
+        ask();
+        if (earlierRings.isEmpty()) {
+            endChangeFromUnknownRing();
+        } else if (haveFinished() && partitions.pending().isEmpty() && tree.notOwned() == 0) {
+            partitions.ringChangeEnded();
+        }
+    }
+
+    /**
+     * Ends the change if this node does not know the earlier ring, and all members have handed over
+     * their copies. Such a node cannot copy from the earlier owners, so it has waited for them.
+     */
+    void endChangeFromUnknownRing() {
+        if (earlierRings.isEmpty() && haveHandedOver()) {
+            partitions.ringChangeEnded();
+        }
+    }
+
+    private boolean haveHandedOver() {
         return ring.peersOf(self).stream()
                 .allMatch(peer -> hasHandedOver(peer) || !isAwaited(peer));
     }
@@ -52,7 +85,7 @@ final class PeerRingChangePoller {
         return report != null && report.toHandOver() == 0;
     }
 
-    boolean haveFinished() {
+    private boolean haveFinished() {
         return ring.peersOf(self).stream().allMatch(this::hasFinished);
     }
 
@@ -75,7 +108,7 @@ final class PeerRingChangePoller {
     }
 
     /** Asks the members that are up and have not finished, unless requests are under way. */
-    void ask() {
+    private void ask() {
         List<NodeId> others =
                 ring.peersOf(self).stream()
                         .filter(peer -> failureDetector.isUp(peer) && !hasFinished(peer))

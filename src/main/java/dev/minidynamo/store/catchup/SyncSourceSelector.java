@@ -2,6 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.merkle.PartitionSync.PeerResult;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
@@ -31,30 +32,26 @@ final class SyncSourceSelector {
     private final NodeId self;
     private final Ring ring;
     private final FailureDetector failureDetector;
-    private final StartupReadEligibility startup;
+    private final NodeStateTracker node;
 
     /**
-     * The peers that could not answer reads {@link StartupReadEligibility#ASKING_MILLIS} after they
-     * came up, because they have to catch up themselves.
+     * The peers that could not answer reads {@link FolderAgeCheck#ASKING_MILLIS} after they came
+     * up, because they have to catch up themselves.
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
     SyncSourceSelector(
-            NodeId self,
-            Ring ring,
-            FailureDetector failureDetector,
-            StartupReadEligibility startup) {
+            NodeId self, Ring ring, FailureDetector failureDetector, NodeStateTracker node) {
         this.self = self;
         this.ring = ring;
         this.failureDetector = failureDetector;
-        this.startup = startup;
+        this.node = node;
     }
 
     void recordPeersBehind() {
         ring.peersOf(self).stream()
                 .filter(owner -> !failureDetector.mayAnswer(owner))
-                .filter(owner ->
-                        failureDetector.upMillis(owner) > StartupReadEligibility.ASKING_MILLIS)
+                .filter(owner -> failureDetector.upMillis(owner) > FolderAgeCheck.ASKING_MILLIS)
                 .forEach(wereBehind::add);
     }
 
@@ -68,7 +65,7 @@ final class SyncSourceSelector {
      */
     List<NodeId> toAsk(List<NodeId> others, boolean everybody) {
         List<NodeId> answering = others.stream().filter(this::canAnswer).toList();
-        if (startup.isPassed() || (!everybody && answering.size() >= needed())) {
+        if (node.isCaughtUp() || (!everybody && answering.size() >= needed())) {
             return answering;
         }
         return others.stream()
@@ -78,6 +75,14 @@ final class SyncSourceSelector {
                                 || failureDetector.peer(owner).wasBlank()
                                 || wereBehind.contains(owner))
                 .toList();
+    }
+
+    /** Returns what a comparison with the asked owners yields for one owner, if no round fails. */
+    PeerResult expectedResult(NodeId owner, List<NodeId> asked) {
+        if (!asked.contains(owner)) {
+            return PeerResult.NOT_ASKED;
+        }
+        return failureDetector.mayAnswer(owner) ? PeerResult.ANSWERS : PeerResult.BEHIND;
     }
 
     private boolean isUp(NodeId peer) {
@@ -117,29 +122,33 @@ final class SyncSourceSelector {
      */
     boolean mayDoWithout(List<NodeId> others, Predicate<NodeId> compared) {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
-        return switch (startup.mayAnswer()) {
-            case BLANK ->
-                    1
-                                            + others.stream()
-                                                    .filter(owner ->
-                                                            failureDetector.peer(owner).wasBlank())
-                                                    .count()
-                                    >= writeQuorum()
-                            && others.stream()
-                                    .allMatch(owner ->
-                                            compared.test(owner)
-                                                    || failureDetector.peer(owner).isBlank()
-                                                    || hasNotStarted(owner, up));
-            case AWAY ->
-                    up.size() + 1 >= writeQuorum()
-                            && up.stream()
-                                    .allMatch(owner ->
-                                            failureDetector.upMillis(owner)
-                                                    >= StartupReadEligibility.SILENT_PEER_MILLIS)
-                            && up.stream().allMatch(compared)
-                            && wereBehind.containsAll(up);
+        return switch (node.state()) {
+            case BLANK -> areOwnersBlankToo(others, up, compared);
+            case AWAY -> areOwnersBehindToo(up, compared);
             default -> false;
         };
+    }
+
+    private boolean areOwnersBlankToo(
+            List<NodeId> others, List<NodeId> up, Predicate<NodeId> compared) {
+        long blank =
+                others.stream().filter(owner -> failureDetector.peer(owner).wasBlank()).count();
+        Predicate<NodeId> hasNothing =
+                owner -> failureDetector.peer(owner).isBlank() || hasNotStarted(owner, up);
+        return blank + 1 >= writeQuorum()
+                && others.stream()
+                        .allMatch(owner -> compared.test(owner) || hasNothing.test(owner));
+    }
+
+    private boolean areOwnersBehindToo(List<NodeId> up, Predicate<NodeId> compared) {
+        return up.size() + 1 >= writeQuorum()
+                && haveBeenUpFor(up, FolderAgeCheck.SILENT_PEER_MILLIS)
+                && up.stream().allMatch(compared)
+                && wereBehind.containsAll(up);
+    }
+
+    private boolean haveBeenUpFor(List<NodeId> peers, long millis) {
+        return peers.stream().allMatch(peer -> failureDetector.upMillis(peer) >= millis);
     }
 
     /**
@@ -149,9 +158,6 @@ final class SyncSourceSelector {
     private boolean hasNotStarted(NodeId owner, List<NodeId> up) {
         return failureDetector.peer(owner).neverAnswered()
                 && (failureDetector.peer(owner).refusesConnections()
-                        || up.stream()
-                                .allMatch(peer ->
-                                        failureDetector.upMillis(peer)
-                                                >= StartupReadEligibility.ASKING_MILLIS));
+                        || haveBeenUpFor(up, FolderAgeCheck.ASKING_MILLIS));
     }
 }

@@ -26,8 +26,8 @@ public final class StateFileWriter {
     /** The function that returns the latest content for the file. */
     private final Supplier<byte[]> contents;
 
+    private final UnsavedChanges unsaved = new UnsavedChanges();
     private List<Runnable> waiting = new ArrayList<>();
-    private boolean writing;
     private long sinceNanos;
     private boolean writeScheduled;
 
@@ -51,7 +51,8 @@ public final class StateFileWriter {
     /** Writes the file; {@code durable} runs when the current content is on the device. */
     void write(Runnable durable) {
         waiting.add(durable);
-        if (!writing) {
+        unsaved.markChanged();
+        if (unsaved.needsWrite()) {
             write();
         }
     }
@@ -65,11 +66,11 @@ public final class StateFileWriter {
 
     /** Returns how long the current write has taken so far; 0 if there is none. */
     long writingNanos() {
-        return writing ? environment.clock().monotonicNanos() - sinceNanos : 0;
+        return unsaved.isWriting() ? environment.clock().monotonicNanos() - sinceNanos : 0;
     }
 
     private void write() {
-        writing = true;
+        unsaved.writeStarted();
         writeScheduled = false;
         sinceNanos = environment.clock().monotonicNanos();
         List<Runnable> callbacks = waiting;
@@ -83,13 +84,14 @@ public final class StateFileWriter {
                 },
                 written -> {
                     failures.onWritten();
-                    writing = false;
-                    if (!waiting.isEmpty()) {
+                    unsaved.writeSucceeded();
+                    if (unsaved.needsWrite()) {
                         write();
                     }
                     callbacks.forEach(Runnable::run);
                 },
                 failure -> {
+                    // The write counts as under way until a retry succeeds.
                     failures.onFailure(failure);
                     waiting.addAll(0, callbacks);
                     environment.scheduler().after(DELAY_MILLIS, this::write);
