@@ -72,14 +72,16 @@
  * grace period. Otherwise it is {@code UNCHECKED}, and becomes {@code AWAY} when the first peer
  * answers. If tombstones were removed that the backup knows nothing of, the node first sets its
  * older values aside, because they may have been deleted. Then it goes on as after a lost disk, but
- * fetches only what differs. If it reaches no peer, it is {@code CUT_OFF} after three seconds.
+ * fetches only what differs. If it reaches no peer, it is {@code CUT_OFF} after three seconds. A
+ * snapshot of a whole disk is treated in the same way if a peer has seen the node with more data.
  *
- * <p><b>A join.</b> The partitions that the new node gains are {@code TO_COPY}. Each one becomes
- * {@code READY} when the node has copied it from two of its three earlier owners, so the node
- * answers for more and more keys. A read of a partition that is {@code TO_COPY} makes the node copy
- * that partition at once. The other members stay {@code CAUGHT_UP}. A partition that one of them
- * gives up is {@code NOT_OWNED} there, and its copies are deleted once all owners have them. The
- * change ends when no member has anything left to copy or to hand over.
+ * <p><b>A join.</b> The new node starts {@code BLANK}, but owns nothing yet, and so is {@code
+ * CAUGHT_UP} at once. When the members add it to the ring, the partitions that it gains are {@code
+ * TO_COPY}. Each one becomes {@code READY} when the node has copied it from two of its three
+ * earlier owners, so the node answers for more and more keys. A read of a partition that is {@code
+ * TO_COPY} makes the node copy that partition at once. The other members stay {@code CAUGHT_UP}. A
+ * partition that one of them gives up is {@code NOT_OWNED} there, and its copies are deleted once
+ * all owners have them. The change ends when no member has anything left to copy or to hand over.
  *
  * <p><b>A damaged record.</b> The node stays {@code CAUGHT_UP}. Only the partition of the record is
  * {@code TO_COMPARE}, and refuses reads meanwhile.
