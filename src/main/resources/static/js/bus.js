@@ -1,4 +1,4 @@
-// What the modules tell each other: "snapshot", "delta", "timeline", "changed", "theme", "part".
+// What the modules tell each other: "snapshot", "delta", "timeline", "theme", "part".
 const bus = new EventTarget();
 
 export const on = (name, listener) => bus.addEventListener(name, (event) => listener(event.detail));

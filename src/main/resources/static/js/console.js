@@ -2,6 +2,7 @@
 // changing a key that the user has not typed without a question.
 import { on } from "./bus.js";
 import { fetchPart } from "./part.js";
+import { followAlso } from "./stream.js";
 
 const STOPPED = ["down", "paused", "unknown"];
 
@@ -15,6 +16,13 @@ export function startConsole() {
     dropOtherAnswer();
   });
   on("part", (place) => place === "console-result" && showAnswer());
+  on("part", (place) => place === "console-result" && followLateAnswers());
+}
+
+/** Makes the stream bring the answers of the replicas, if one of them had not answered yet. */
+function followLateAnswers() {
+  const answers = document.getElementById("replica-answers");
+  if (answers) followAlso({ answer: answers.dataset.answerId });
 }
 
 /** Scrolls just enough to show the answer, unless the visitor has scrolled away from the console. */

@@ -2,7 +2,7 @@
 import { keyName } from "./key-names.js";
 
 const JUMPS = { k: "console-key" };
-const SECTIONS = { c: "#scenarios .now button, #scenarios:not(:has(.now)) button", e: "#events" };
+const SECTIONS = { c: "#scenarios :is(button:enabled, a)", e: "#events" };
 const ACTIONS = { x: ["kill"], s: ["pause", "resume"], r: ["restart"] };
 
 export function startKeyboard() {

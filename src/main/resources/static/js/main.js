@@ -10,6 +10,8 @@ import { liveQuery, startTable } from "./table.js";
 import { startRequests } from "./requests.js";
 import { startTrace } from "./trace.js";
 import { startParts } from "./parts.js";
+import { startScenarios } from "./scenarios.js";
+import { startHints } from "./hints.js";
 import { startTimeline } from "./timeline.js";
 import { startCharts } from "./charts.js";
 
@@ -23,6 +25,8 @@ startTable();
 startRequests();
 startTrace();
 startParts();
+startScenarios();
+startHints();
 startTimeline();
 startCharts();
 follow(liveQuery());

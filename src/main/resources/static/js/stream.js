@@ -19,6 +19,7 @@ let polling;
 let retry;
 let state = "static";
 let query;
+const extras = new URLSearchParams();
 let mayReload;
 let events = []; // they are shown with the next sample
 
@@ -31,6 +32,17 @@ export function followInstead(other) {
   if (polling) poll();
   if (!document.hidden) connect();
 }
+
+// Sets fields of the query that outlast followInstead(); null removes one. Returns whether the query has changed.
+export function followAlso(fields) {
+  const before = extras.toString();
+  for (const [name, value] of Object.entries(fields)) value === null ? extras.delete(name) : extras.set(name, value);
+  const changed = extras.toString() !== before;
+  if (changed && query) followInstead(query);
+  return changed;
+}
+
+const wholeQuery = () => [query, extras.toString()].filter(Boolean).join("&");
 
 // The query names the page and what it shows. With "reloads" false, the page never reloads.
 export function follow(first, { reloads = true } = {}) {
@@ -55,14 +67,13 @@ function connect() {
   clearTimeout(retry);
   source?.close();
   lastStreamed = Date.now();
-  source = new EventSource(`events?${query}`);
+  source = new EventSource(`events?${wholeQuery()}`);
   receive("snapshot", (all) => {
     failures = 0;
     take(all);
   });
   receive("delta", takeDelta);
   receive("timeline", (event) => events.push(event));
-  receive("changed", (change) => tell("changed", change));
   source.onerror = lost;
 }
 
@@ -118,12 +129,12 @@ function startPolling() {
 }
 
 async function poll() {
-  const asked = query;
+  const asked = wholeQuery();
   try {
-    const answer = await fetch(`events/state?${query}`, { signal: AbortSignal.timeout(POLL_EVERY) });
+    const answer = await fetch(`events/state?${asked}`, { signal: AbortSignal.timeout(POLL_EVERY) });
     if (!answer.ok) return;
     const all = await answer.json();
-    if (asked !== query) return;
+    if (asked !== wholeQuery()) return;
     lastHeard = Date.now();
     show("polling");
     take(all);

@@ -1,7 +1,5 @@
 // Lets the visitor choose the key that the ring shows.
-import { on } from "./bus.js";
 import { dropOtherAnswer } from "./console.js";
-import { fetchPart } from "./part.js";
 import { followInstead } from "./stream.js";
 
 /** The query that names the chosen key; empty while the dashboard chooses one. */
@@ -18,7 +16,6 @@ export function startTable() {
   const leadOn = () => location.hash === "#hall" && location.replace(`big-screen?${chosen}`); // its address in earlier releases
   addEventListener("hashchange", leadOn);
   leadOn();
-  on("part", (place) => place === "hints-result" && showHints());
   document.addEventListener("click", chooseByLink);
   document.getElementById("console").addEventListener("submit", chooseByConsole);
 }
@@ -34,7 +31,6 @@ function choose(key, encoded) {
   const before = chosen;
   chosen = query(key, encoded);
   if (chosen !== before) followInstead(liveQuery());
-  fetchPart(`lookup?${chosen}`, "lookup-result").catch(() => {});
 }
 
 /** @param {MouseEvent} event */
@@ -65,12 +61,4 @@ function chooseByConsole(event) {
 function takeMergedValue(fields) {
   const form = document.getElementById("console-form");
   form.elements.value.value = fields.get("format") === form.elements.format.value ? fields.get("value") : "";
-}
-
-/** Moves the focus if the visitor has opened or closed the list, but not if it has only been renewed. */
-function showHints() {
-  if (!document.getElementById("hints-result").ariaBusy) return;
-  const list = document.getElementById("hint-list");
-  (list ?? document.getElementById("main")).focus({ preventScroll: true });
-  list?.scrollIntoView({ block: "nearest" });
 }

@@ -5,28 +5,10 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Comparator;
 import java.util.List;
 
 /** {@code /debug/explain}: the nodes responsible for a key, and what each node stores of it. */
 public record KeyReplicasReport(@JsonUnwrapped KeyPlacement place, List<Replica> replicas) {
-
-    /** Returns a copy with the primaries first, in the order of the preference list. */
-    public KeyReplicasReport sorted() {
-        Comparator<Replica> byPlace = Comparator.comparingInt(this::indexOf);
-        return new KeyReplicasReport(place, replicas.stream().sorted(byPlace).toList());
-    }
-
-    private int indexOf(Replica replica) {
-        int index = place.primaries().indexOf(replica.node());
-        return index < 0 ? place.primaries().size() : index;
-    }
-
-    /** Returns the replica's position in the preference list, from 1, or {@code fallback}. */
-    public String place(Replica replica) {
-        int index = indexOf(replica);
-        return index < place.primaries().size() ? String.valueOf(index + 1) : "fallback";
-    }
 
     /**
      * What one node stores of the key. {@code answer} is newest, stale, missing, refused or

@@ -266,6 +266,27 @@ class ControlTest extends AbstractDashboardTest {
                         jsonPath("$.detail").value(startsWith("The scenario handoff is running")));
         mvc.perform(delete("/control/scenarios/handoff").with(OWN))
                 .andExpect(status().isAccepted());
+        await().until(() -> body(get("/?scenario=handoff")).contains("Aborted."));
+    }
+
+    @Test
+    void theFormOfAScenarioLeadsToItsSteps() throws Exception {
+        mvc.perform(form("/control/scenarios/read-repair").param("wait", "true"))
+                .andExpect(redirectedUrl("../../?scenario=read-repair"));
+        await().untilAsserted(() ->
+                assertThat(body(get("/")))
+                        .contains("Read every key through n1", "Watch:", "Next step"));
+        mvc.perform(form("/control/scenarios/read-repair/abort"))
+                .andExpect(redirectedUrl("../../../?scenario=read-repair"));
+        await().until(() -> body(get("/?scenario=read-repair")).contains("Aborted."));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "61", "soon"})
+    void aPauseThatIsNotAcceptedIsRefused(String pause) throws Exception {
+        mvc.perform(post("/control/scenarios/handoff").param("pause", pause).with(OWN))
+                .andExpect(status().isBadRequest())
+                .andExpect(jsonPath("$.detail").value(startsWith("pause is ")));
     }
 
     @Test

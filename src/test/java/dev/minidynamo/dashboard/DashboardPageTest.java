@@ -11,6 +11,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,8 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).contains("action=\"control/nodes/n2/kill\"");
         assertThat(page).contains("action=\"control/heal\"");
         assertThat(page).containsPattern("data-figure=\"n1.keys\"[^>]*>\\d");
-        assertThat(page).contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
+        assertThat(body(get("/?scenario=")))
+                .contains("id=\"scenario-handoff\"", "id=\"scenario-gray-failure\"");
         assertThat(Pattern.compile("value=\"2\"[^>]* selected").matcher(page).results()).hasSize(2);
     }
 
@@ -192,11 +194,11 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void theLookupShowsPlacesAndHints() throws Exception {
+    void theLookupShowsThePlaceOfAKeyAlsoIfNoNodeReportsItsCopies() throws Exception {
         String part = body(get("/lookup").param("key", "cat"));
 
-        assertThat(part).contains("9f3a7c2100000000", "data-angle=\"223.9");
-        assertThat(part).contains("data-answer=\"stale\"", "hint for n2");
+        assertThat(part).contains("%016x".formatted(Key.utf8("cat").token()), "data-place=\"3\"");
+        assertThat(part).contains("data-answer=\"unknown\"").doesNotContain("missing");
     }
 
     @Test

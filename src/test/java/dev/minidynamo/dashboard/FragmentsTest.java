@@ -39,7 +39,8 @@ class FragmentsTest extends AbstractDashboardTest {
     /** A fragment that uses a variable which it does not name would differ. */
     @ParameterizedTest
     @CsvSource({
-        "/?key=lunch, page=live&key=lunch&node=n1, 21",
+        "/?key=lunch, page=live&key=lunch&node=n1, 25",
+        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 25",
         "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 7",
         "/keys?import, page=keys, 1",
         "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 4"
@@ -59,7 +60,8 @@ class FragmentsTest extends AbstractDashboardTest {
 
     /** Keys renders the time of the request, and its views of imports have another address. */
     private static String withoutTimes(String html) {
-        return html.replaceAll("<time data-moment.*?</time>|name=\"from\" value=\"[^\"]*\"", "");
+        return html.replaceAll(
+                "<time data-(moment|at).*?</time>|name=\"from\" value=\"[^\"]*\"", "");
     }
 
     @Test

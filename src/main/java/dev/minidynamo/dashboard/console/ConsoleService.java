@@ -4,7 +4,6 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.HintPage;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyLine;
-import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
@@ -33,7 +32,7 @@ public class ConsoleService {
     /** Longer than a node's own timeout, so that the console shows the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Short, because the page waits for these queries. */
+    /** Short, because a page waits for its list of hints. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterPoller poller;
@@ -103,11 +102,6 @@ public class ConsoleService {
                 + (others.isEmpty() ? "" : " Try through " + others.getFirst() + ".");
     }
 
-    public KeyReplicasReport lookup(EncodedKey key) throws IOException {
-        return queryAnyNode("/debug/explain?key=" + key.encoded(), KeyReplicasReport.class)
-                .sorted();
-    }
-
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */
     public HintPage listHints(String node, String target, String cursor) throws IOException {
         NodeSnapshot keeper =
@@ -122,14 +116,6 @@ public class ConsoleService {
                 "/copies/hints?target=%s&cursor=%s"
                         .formatted(EncodedKey.encode(target), EncodedKey.encode(cursor));
         return http.getJson(keeper.view().address(), path, HintPage.class, QUERY_TIMEOUT);
-    }
-
-    private <T> T queryAnyNode(String path, Class<T> type) throws IOException {
-        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
-        if (nodes.isEmpty()) {
-            throw new IOException("No node answers.");
-        }
-        return http.getJson(nodes.getFirst().view().address(), path, type, QUERY_TIMEOUT);
     }
 
     /** Stores sample keys through healthy nodes; returns the number of stored keys. */

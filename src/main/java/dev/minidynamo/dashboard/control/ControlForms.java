@@ -38,11 +38,26 @@ public final class ControlForms {
         }
     }
 
-    /** With {@code wait}, a scenario waits for the user before each step. */
-    public record ScenarioStart(@JsonProperty("wait") @Nullable String stepByStep) {
+    /**
+     * With {@code wait}, a scenario waits for the user before each step. With {@code pause}, it
+     * waits for this number of seconds.
+     */
+    public record ScenarioStart(
+            @JsonProperty("wait") @Nullable String stepByStep, @Nullable String pause) {
+
+        private static final int MAX_PAUSE_SECONDS = 60;
 
         public boolean waits() {
             return stepByStep != null && !stepByStep.equals("false");
+        }
+
+        public int pauseSeconds() {
+            int seconds = number("pause", pause, 0);
+            if (seconds < 0 || seconds > MAX_PAUSE_SECONDS) {
+                throw ControlException.badRequest(
+                        "pause is " + seconds + "; it must be 0 to " + MAX_PAUSE_SECONDS + ".");
+            }
+            return seconds;
         }
     }
 

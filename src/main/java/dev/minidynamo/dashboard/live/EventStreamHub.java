@@ -88,10 +88,14 @@ public final class EventStreamHub {
         refresh(moment.snapshot(), null);
     }
 
-    /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */
-    public synchronized void reloadPart(String part) {
-        partVersions.put(part, ++lastVersion);
-        publish(new Message("changed", Map.of("part", part, "version", lastVersion), null));
+    /**
+     * Tells programs that read the stream that something has changed, such as {@code
+     * scenario/handoff}. The event {@code changed} and the field {@code parts} are released; pages
+     * use neither.
+     */
+    public synchronized void announceChange(String subject) {
+        partVersions.put(subject, ++lastVersion);
+        publish(new Message("changed", Map.of("part", subject, "version", lastVersion), null));
     }
 
     private synchronized void onSnapshot(ClusterSnapshot snapshot) {

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
 import org.springframework.util.ReflectionUtils;
+import org.springframework.web.servlet.ModelAndView;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -16,6 +17,11 @@ import java.util.Map;
  *     record is a variable of the template
  */
 public record Fragment(String template, String id, Record model) {
+
+    /** Returns the view with which a route serves this fragment alone. */
+    public ModelAndView view() {
+        return new ModelAndView(template + " :: " + id, variablesOf(List.of(this)));
+    }
 
     /** Returns the variables with which a template shows these fragments. */
     public static Map<String, Object> variablesOf(List<Fragment> fragments) {

@@ -145,7 +145,16 @@ public record KeyCopiesTable(
      */
     public static KeyCopiesTable of(
             ClusterSnapshot snapshot, @Nullable Key chosen, long totalKeys) {
-        List<KeyCopyComparison> keys = new ArrayList<>(snapshot.copies().rows());
+        return of(snapshot, snapshot.copies().rows(), chosen, totalKeys);
+    }
+
+    /** Builds a table of {@code wanted} instead of the keys that changed last. */
+    public static KeyCopiesTable of(
+            ClusterSnapshot snapshot,
+            List<KeyCopyComparison> wanted,
+            @Nullable Key chosen,
+            long totalKeys) {
+        List<KeyCopyComparison> keys = new ArrayList<>(wanted);
         if (chosen != null && keys.stream().noneMatch(row -> row.key().equals(chosen))) {
             keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
         }

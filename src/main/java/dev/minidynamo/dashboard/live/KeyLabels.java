@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,9 +25,27 @@ public final class KeyLabels {
 
     /**
      * Returns a key with its middle left out. If another one of {@code keys} would look the same,
-     * returns its beginning and the places at which these keys differ.
+     * returns its beginning and the places at which these keys differ. The key of a scenario loses
+     * the prefix of its run, unless another key would then look the same.
      */
     public static String of(String key, List<String> keys) {
+        return shortened(
+                withoutRun(key, keys),
+                keys.stream().map(other -> withoutRun(other, keys)).toList());
+    }
+
+    private static String withoutRun(String key, List<String> keys) {
+        String name = ScenarioKeyNames.withoutRun(key);
+        boolean ambiguous =
+                !name.equals(key)
+                        && keys.stream()
+                                .anyMatch(other ->
+                                        !other.equals(key)
+                                                && ScenarioKeyNames.withoutRun(other).equals(name));
+        return ambiguous ? key : name;
+    }
+
+    private static String shortened(String key, List<String> keys) {
         if (!isAmbiguous(key, keys)) {
             return DisplayFormat.shortened(key, MAX_LENGTH);
         }

@@ -101,7 +101,7 @@ public record ValueLabel(String text, boolean literal) {
                 : of(cell.alive().getLast());
     }
 
-    private static ValueLabel of(CellPreview.Value value) {
+    static ValueLabel of(CellPreview.Value value) {
         return of(value.text(), value.bytes());
     }
 

@@ -2,100 +2,112 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
+import dev.minidynamo.store.model.NodeId;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /** A node joins under load and leaves again (Dynamo §4.9, §6.2). */
-final class GrowAndShrinkScenario {
+final class GrowAndShrinkScenario implements Scenario.Script {
 
     /** Enough that the new node gets a clear share, and few enough to check each. */
     private static final int KEYS = 200;
 
-    private static final String VALUE = "soup";
+    private final ScenarioOperations cluster;
+    private final ScenarioKeySet keys;
+    private final List<String> staying;
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile boolean loading = true;
+    private CompletableFuture<String> failure = CompletableFuture.completedFuture("");
+    private Map<NodeId, Integer> counts = Map.of();
+    private String newcomer = "";
+    private int movedKeys;
 
-    private GrowAndShrinkScenario() {}
-
-    static void run(ScenarioOperations cluster) throws InterruptedException {
-        String coordinator = cluster.nodes().getFirst();
-        ScenarioKeySet keys = ScenarioKeySet.anywhere(cluster, KEYS);
-        cluster.step("Write keys, count them on each node");
-        keys.put(coordinator, VALUE);
-        awaitPlacement(cluster, keys, coordinator);
-
-        AtomicInteger requests = new AtomicInteger();
-        AtomicBoolean running = new AtomicBoolean(true);
-        List<String> staying = cluster.nodes();
-        Supplier<String> load = () -> load(cluster, staying, requests, running);
-        CompletableFuture<String> failure =
-                CompletableFuture.supplyAsync(load, Thread.ofPlatform().daemon()::start);
-        try {
-            cluster.step("Add a node under load");
-            String newcomer = cluster.join();
-            cluster.evidence(newcomer + " has joined");
-            awaitPlacement(cluster, keys, coordinator);
-            keys.checkAllReadable(newcomer, VALUE);
-            cluster.evidence("all " + KEYS + " keys can be read through " + newcomer);
-
-            cluster.step("Remove " + newcomer + " again");
-            cluster.leave(newcomer);
-            cluster.await(newcomer + " to leave", () -> !cluster.nodes().contains(newcomer));
-            awaitPlacement(cluster, keys, coordinator);
-            keys.checkAllReadable(coordinator, VALUE);
-            cluster.evidence("all " + KEYS + " keys can be read through " + coordinator);
-
-            cluster.step("Check the requests of the load");
-        } finally {
-            running.set(false);
-        }
-        cluster.check(failure.join().isEmpty(), failure.join());
-        cluster.evidence("clients sent " + requests + " requests meanwhile, and none failed");
+    GrowAndShrinkScenario(ScenarioOperations cluster) {
+        this.cluster = cluster;
+        this.keys = new ScenarioKeySet(cluster);
+        this.staying = cluster.nodes();
     }
 
-    /** Waits until every key is exactly on the nodes that the ring assigns to it. */
-    private static void awaitPlacement(
-            ScenarioOperations cluster, ScenarioKeySet keys, String coordinator)
-            throws InterruptedException {
-        List<String> counts = new ArrayList<>();
-        long tookMillis =
-                cluster.await(
-                        "every key to be on the nodes that the ring assigns to it",
-                        () -> {
-                            keys.countByNode(coordinator)
-                                    .forEach((node, count) -> counts.add(node + " holds " + count));
-                            return true;
-                        });
+    @Override
+    public List<ScenarioStep> steps() {
+        return List.of(
+                keys.firstStep(KEYS, staying.getFirst()),
+                new ScenarioStep(
+                        "Add a node while a client reads and writes",
+                        "A new column appears. Each key that it takes over leaves one other node,"
+                            + " which is then “not an owner”.",
+                        this::grow),
+                new ScenarioStep(
+                        "Remove the new node again",
+                        "Its column disappears, and its keys return to their former owners.",
+                        this::shrink),
+                new ScenarioStep(
+                        "Stop the client, and check its requests",
+                        "The numbers in the row Keys stop growing.",
+                        this::checkLoad));
+    }
+
+    private void grow() throws InterruptedException {
+        failure = CompletableFuture.supplyAsync(this::load, Thread.ofPlatform().daemon()::start);
+        newcomer = cluster.join();
+        cluster.evidence(newcomer + " has joined");
+        awaitPlacement(newcomer);
+        movedKeys = counts.getOrDefault(new NodeId(newcomer), 0);
+    }
+
+    private void shrink() throws InterruptedException {
+        cluster.leave(newcomer);
+        cluster.await(newcomer + " to leave", () -> !cluster.nodes().contains(newcomer));
+        awaitPlacement(staying.getFirst());
+    }
+
+    /** Waits until every key is exactly on the nodes that the ring assigns to it, and reads it. */
+    private void awaitPlacement(String reader) throws InterruptedException {
+        cluster.await(
+                "every key to be on the nodes that the ring assigns to it",
+                () -> {
+                    counts = keys.countByNode(staying.getFirst());
+                    return true;
+                });
+        keys.checkAllReadable(reader, Word.FIRST);
+        cluster.evidence("all " + KEYS + " keys can be read through " + reader);
+        List<String> shares =
+                counts.entrySet().stream()
+                        .map(node -> node.getKey() + " has " + node.getValue())
+                        .toList();
+        cluster.evidence("of the " + KEYS + " keys, " + DisplayFormat.list(shares));
+    }
+
+    private void checkLoad() {
+        stop();
+        cluster.check(failure.join().isEmpty(), failure.join());
         cluster.evidence(
-                DisplayFormat.list(counts)
-                        + ", as the ring assigns them, after "
-                        + tookMillis
-                        + " ms");
+                "the client sent "
+                        + DisplayFormat.count(requests.get(), "request")
+                        + ", and none failed");
     }
 
     /**
-     * Writes and reads keys until {@code running} is false. Returns a sentence about the first
-     * failure, or "" if there was none.
+     * Writes and reads keys until it is stopped. Returns a sentence about the first failure, or ""
+     * if there was none.
      */
-    private static String load(
-            ScenarioOperations cluster,
-            List<String> nodes,
-            AtomicInteger requests,
-            AtomicBoolean running) {
-        while (running.get()) {
+    private String load() {
+        while (loading) {
             int i = requests.getAndAdd(2) / 2;
-            String key = cluster.key("load" + i);
+            String key = cluster.key("order-" + i);
+            String value = ScenarioKeySet.word(i, Word.FIRST);
             try {
-                Write write = cluster.write(nodes.get(i % nodes.size()), key, "value " + i);
-                String read = cluster.get(nodes.get((i + 1) % nodes.size()), key);
+                Write write = cluster.write(staying.get(i % staying.size()), key, value);
+                String read = cluster.get(staying.get((i + 1) % staying.size()), key);
                 if (!write.acknowledged()) {
                     return "A write was answered with " + write.status() + ".";
                 }
-                if (!("value " + i).equals(read)) {
+                if (!value.equals(read)) {
                     return key + " was written and could not be read.";
                 }
             } catch (ScenarioFailedException e) {
@@ -104,5 +116,17 @@ final class GrowAndShrinkScenario {
             LockSupport.parkNanos(10_000_000);
         }
         return "";
+    }
+
+    @Override
+    public void stop() {
+        loading = false;
+    }
+
+    @Override
+    public String result() {
+        return "%s took over a copy of %d of the %d keys, and gave them back. No key was lost, and none of the %s in this time failed."
+                .formatted(
+                        newcomer, movedKeys, KEYS, DisplayFormat.count(requests.get(), "request"));
     }
 }

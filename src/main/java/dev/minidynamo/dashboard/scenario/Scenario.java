@@ -3,17 +3,33 @@ package dev.minidynamo.dashboard.scenario;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * A guided experiment on the running cluster. {@code promises} has the numbers of the promises that
- * it shows, such as P7; {@code docs/promises.md} explains them.
+ * A guided experiment on the running cluster.
+ *
+ * @param promises the numbers of the promises that it shows, such as P7; {@code docs/promises.md}
+ *     explains them
+ * @param script creates the script of one run
  */
 @JsonIgnoreProperties("script")
-record Scenario(String name, String title, String proves, List<String> promises, Script script) {
+record Scenario(
+        String name,
+        String title,
+        String proves,
+        List<String> promises,
+        Function<ScenarioOperations, Script> script) {
 
-    /** The steps of a scenario. The cluster is healed afterwards, even if a step fails. */
+    /** The steps of one run, and what they have measured. The cluster is healed afterwards. */
     interface Script {
 
-        void run(ScenarioOperations cluster) throws InterruptedException;
+        /** Returns all steps before the first one runs, so that the page can list them. */
+        List<ScenarioStep> steps();
+
+        /** Says what was measured. It is called after the last step has passed. */
+        String result();
+
+        /** Stops what the steps have started. It is also called after a failure or an abort. */
+        default void stop() {}
     }
 }

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.dashboard.scenario.MissedWritesScenario.Repair;
+
 import java.util.List;
 
 /** All scenarios, in the order in which the page shows them. */
@@ -14,7 +16,7 @@ final class ScenarioCatalog {
                                     + " hints on its disk, which survive a kill, and delivers them"
                                     + " when the replica is back.",
                             List.of("P2", "P3", "P4"),
-                            FailureScenarios::handoff),
+                            HandoffScenario::new),
                     new Scenario(
                             "tombstone",
                             "A delete that stays deleted",
@@ -22,7 +24,7 @@ final class ScenarioCatalog {
                                     + " values. Handoff, read repair and anti-entropy do not spread"
                                     + " them: the keys stay deleted.",
                             List.of("P4", "P7"),
-                            FailureScenarios::tombstone),
+                            TombstoneScenario::new),
                     new Scenario(
                             "cold-keys",
                             "Cold keys",
@@ -30,21 +32,21 @@ final class ScenarioCatalog {
                                 + " reads the keys. Anti-entropy alone brings the replica all of"
                                 + " them.",
                             List.of("P4"),
-                            FailureScenarios::coldKeys),
+                            cluster -> new MissedWritesScenario(cluster, Repair.ANTI_ENTROPY)),
                     new Scenario(
                             "read-repair",
                             "Read repair",
                             "A replica missed writes, the hints for them are lost, and anti-entropy"
                                     + " is paused. Reading a key repairs its copy on the replica.",
                             List.of("P4"),
-                            FailureScenarios::readRepair),
+                            cluster -> new MissedWritesScenario(cluster, Repair.READS)),
                     new Scenario(
                             "durability",
                             "Everything dies at once",
                             "All nodes get SIGKILL in the middle of writing. After the restart,"
                                     + " every acknowledged write can be read.",
                             List.of("P1", "P2"),
-                            FailureScenarios::durability),
+                            DurabilityScenario::new),
                     new Scenario(
                             "quorum-loss",
                             "Too few nodes",
@@ -52,7 +54,7 @@ final class ScenarioCatalog {
                                 + " it was sent to replicas. Writes succeed again as soon as enough"
                                 + " nodes are back.",
                             List.of("P2", "P3"),
-                            FailureScenarios::quorumLoss),
+                            QuorumLossScenario::new),
                     new Scenario(
                             "gray-failure",
                             "Gray failure",
@@ -60,7 +62,7 @@ final class ScenarioCatalog {
                                     + " their latency stays below twice its usual value. The node"
                                     + " catches up when it is resumed.",
                             List.of("P4", "P12"),
-                            FailureScenarios::grayFailure),
+                            GrayFailureScenario::new),
                     new Scenario(
                             "grow-and-shrink",
                             "Grow and shrink",
@@ -68,7 +70,7 @@ final class ScenarioCatalog {
                                     + " lost, and only the keys move that the ring assigns to other"
                                     + " nodes.",
                             List.of("P1", "P3", "P4"),
-                            GrowAndShrinkScenario::run),
+                            GrowAndShrinkScenario::new),
                     new Scenario(
                             "shopping-cart",
                             "The shopping cart",
@@ -76,7 +78,7 @@ final class ScenarioCatalog {
                                     + " bread on the other side. A cart keeps both until a client"
                                     + " merges them. An ordinary key loses one write.",
                             List.of("P14"),
-                            ShoppingCartScenario::run));
+                            ShoppingCartScenario::new));
 
     private ScenarioCatalog() {}
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -25,36 +26,112 @@ final class ScenarioKeySet {
     /** Enough to show in the counts of the dashboard, and written in a moment. */
     static final int OF_ONE_NODE = 30;
 
+    /** As many rows as fit on a low screen, with the counts and hints below them. */
+    private static final int SHOWN = 5;
+
     /** Ends the search on a ring in which hardly any key has the wanted owners. */
     private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
 
+    /** Which of its two values a key gets. */
+    enum Word {
+        FIRST,
+        SECOND
+    }
+
+    /** The name of a key and its values, which an audience can read and tell apart. */
+    private record Subject(String name, String first, String second) {}
+
+    private static final List<Subject> SUBJECTS =
+            List.of(
+                    new Subject("tea", "chai", "mint"),
+                    new Subject("soup", "leek", "bean"),
+                    new Subject("fruit", "pear", "fig"),
+                    new Subject("bread", "rye", "pita"),
+                    new Subject("herb", "basil", "dill"),
+                    new Subject("cheese", "brie", "feta"),
+                    new Subject("cake", "lemon", "apple"),
+                    new Subject("juice", "lime", "mango"),
+                    new Subject("nut", "pecan", "hazel"),
+                    new Subject("pasta", "penne", "orzo"),
+                    new Subject("fish", "cod", "trout"),
+                    new Subject("spice", "cumin", "mace"));
+
     private final ScenarioOperations cluster;
-    private final List<String> all;
-    private final Map<String, String> versions = new LinkedHashMap<>();
 
-    private ScenarioKeySet(ScenarioOperations cluster, List<String> all) {
+    /** The keys, each with the number from which its name and its values follow. */
+    private final Map<String, Integer> numbers = new LinkedHashMap<>();
+
+    private final Map<String, String> versions = new HashMap<>();
+
+    /**
+     * Creates an empty set. Its first step chooses the keys, because the ring can change before.
+     */
+    ScenarioKeySet(ScenarioOperations cluster) {
         this.cluster = cluster;
-        this.all = all;
     }
 
-    /** Chooses any keys, without writing them. */
-    static ScenarioKeySet anywhere(ScenarioOperations cluster, int count) {
-        return new ScenarioKeySet(
-                cluster, IntStream.range(0, count).mapToObj(cluster::key).toList());
+    static String word(int number, Word word) {
+        Subject subject = SUBJECTS.get(number % SUBJECTS.size());
+        return word == Word.FIRST ? subject.first : subject.second;
     }
 
-    /** Chooses keys that a node owns and that have the same fallback, without writing them. */
-    static ScenarioKeySet of(ScenarioOperations cluster, String owner) {
-        Map<List<NodeId>, List<String>> byFallback = new HashMap<>();
-        for (int i = 0; i < MAX_CANDIDATES; i++) {
-            String key = cluster.key(i);
-            PreferenceList preferenceList = preferenceList(cluster, key);
+    private String key(int number) {
+        return cluster.key(
+                numbered(SUBJECTS.get(number % SUBJECTS.size()).name, number / SUBJECTS.size()));
+    }
+
+    /** Returns tea, tea-2, tea-3 and so on. */
+    private static String numbered(String name, int index) {
+        return index == 0 ? name : name + "-" + (index + 1);
+    }
+
+    /** Returns a step that writes keys with any owners. */
+    ScenarioStep firstStep(int count, String coordinator) {
+        return firstStep(
+                "Write " + count + " keys",
+                () -> IntStream.range(0, count).boxed().toList(),
+                coordinator);
+    }
+
+    /** Returns a step that writes keys which one node owns, and which have the same fallback. */
+    ScenarioStep firstStep(String owner, String coordinator) {
+        return firstStep(
+                "Write " + OF_ONE_NODE + " keys that " + owner + " owns",
+                () -> ownedBy(owner),
+                coordinator);
+    }
+
+    private ScenarioStep firstStep(
+            String title, Supplier<List<Integer>> choice, String coordinator) {
+        return new ScenarioStep(
+                title,
+                "The table shows " + SHOWN + " of the keys. A value in green is a current copy.",
+                () -> {
+                    cluster.awaitNodesHaveTheirKeys();
+                    choice.get().forEach(number -> numbers.put(key(number), number));
+                    cluster.show(all().stream().limit(SHOWN).toList());
+                    put(coordinator, Word.FIRST);
+                    cluster.await("every owner to have its keys", () -> onAllOwners(coordinator));
+                    cluster.evidence(
+                            "each key is on its "
+                                    + DisplayFormat.count(cluster.config().n(), "owner"));
+                });
+    }
+
+    private Set<String> all() {
+        return numbers.keySet();
+    }
+
+    private List<Integer> ownedBy(String owner) {
+        Map<List<NodeId>, List<Integer>> byFallback = new HashMap<>();
+        for (int number = 0; number < MAX_CANDIDATES; number++) {
+            PreferenceList preferenceList = preferenceList(cluster, key(number));
             if (preferenceList.isOwner(new NodeId(owner))) {
                 List<NodeId> fallback = preferenceList.fallbacks().stream().limit(1).toList();
-                List<String> keys = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
-                keys.add(key);
-                if (keys.size() == OF_ONE_NODE) {
-                    return new ScenarioKeySet(cluster, keys);
+                List<Integer> owned = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
+                owned.add(number);
+                if (owned.size() == OF_ONE_NODE) {
+                    return owned;
                 }
             }
         }
@@ -63,10 +140,10 @@ final class ScenarioKeySet {
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
-    static String ofTwoNodes(ScenarioOperations cluster, String prefix) {
+    static String ofTwoNodes(ScenarioOperations cluster, String prefix, String name) {
         List<NodeId> two = cluster.ring().nodes().stream().limit(2).toList();
         return IntStream.range(0, MAX_CANDIDATES)
-                .mapToObj(i -> prefix + cluster.key("cart" + i))
+                .mapToObj(i -> prefix + cluster.key(numbered(name, i)))
                 .filter(key -> preferenceList(cluster, key).owners().containsAll(two))
                 .findFirst()
                 .orElseThrow(() ->
@@ -79,25 +156,25 @@ final class ScenarioKeySet {
     }
 
     /** Writes every key through one node; fails if a write is not acknowledged. */
-    void put(String coordinator, String value) {
-        write(coordinator, value, "write");
+    void put(String coordinator, Word word) {
+        write(coordinator, word, "write");
     }
 
     void delete(String coordinator) {
         write(coordinator, null, "delete");
     }
 
-    private void write(String coordinator, @Nullable String value, String operation) {
-        for (String key : all) {
-            Write write = cluster.write(coordinator, key, value);
+    private void write(String coordinator, @Nullable Word word, String operation) {
+        numbers.forEach((key, number) -> {
+            Write write = cluster.write(coordinator, key, word == null ? null : word(number, word));
             cluster.check(
                     write.acknowledged(),
                     key + " was answered with " + write.status() + ": " + write.outcome());
             versions.put(key, write.version());
-        }
+        });
         cluster.evidence(
-                DisplayFormat.count(all.size(), operation)
-                        + " acknowledged through "
+                DisplayFormat.count(numbers.size(), operation)
+                        + " succeeded through "
                         + coordinator);
     }
 
@@ -113,14 +190,25 @@ final class ScenarioKeySet {
 
     /** Returns the number of keys whose last acknowledged version a node does not have. */
     long missingOn(String node, String coordinator) {
-        return all.stream()
+        return all().stream()
                 .filter(key -> !holders(key, coordinator).contains(new NodeId(node)))
                 .count();
     }
 
+    /** Waits until a node has the last version of every key; returns the time in milliseconds. */
+    long awaitOn(String node, String coordinator) throws InterruptedException {
+        return cluster.await(
+                node + " to hold every version",
+                () -> {
+                    long missing = missingOn(node, coordinator);
+                    cluster.progress(numbers.size() - missing, numbers.size());
+                    return missing == 0;
+                });
+    }
+
     /** Whether all owners of each key have its last acknowledged version. */
     boolean onAllOwners(String coordinator) {
-        return all.stream()
+        return all().stream()
                 .allMatch(key ->
                         holders(key, coordinator)
                                 .containsAll(preferenceList(cluster, key).owners()));
@@ -132,7 +220,7 @@ final class ScenarioKeySet {
      */
     Map<NodeId, Integer> countByNode(String coordinator) {
         Map<NodeId, Integer> counts = new TreeMap<>();
-        for (String key : all) {
+        for (String key : all()) {
             Set<NodeId> holders = holders(key, coordinator);
             cluster.check(
                     holders.equals(Set.copyOf(preferenceList(cluster, key).owners())),
@@ -142,19 +230,24 @@ final class ScenarioKeySet {
         return counts;
     }
 
-    void checkAllReadable(String coordinator, String value) {
-        for (String key : all) {
-            cluster.check(value.equals(cluster.get(coordinator, key)), key + " was lost.");
-        }
+    void checkAllReadable(String coordinator, Word word) {
+        numbers.forEach((key, number) ->
+                cluster.check(
+                        word(number, word).equals(cluster.get(coordinator, key)),
+                        key + " was lost."));
     }
 
-    void checkAllDeleted() {
+    /** Reads every key through every node; returns the number of reads. */
+    int checkAllDeleted() {
+        int reads = 0;
         for (String node : cluster.nodes()) {
-            for (String key : all) {
+            for (String key : all()) {
                 String value = cluster.get(node, key);
                 cluster.check(value == null, key + " came back through " + node + ": " + value);
+                reads++;
             }
         }
-        cluster.evidence("no key can be read through any node");
+        cluster.evidence("none of " + reads + " reads returned a value");
+        return reads;
     }
 }

@@ -6,6 +6,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
@@ -41,13 +42,16 @@ class ScenarioOperations extends ScenarioClient {
      */
     private static final int SETTING_SECONDS = 600;
 
-    /** Receives the steps of a scenario, and the facts that it observes as evidence. */
+    /** Receives what the current step of a scenario observes. */
     interface Log {
 
-        /** Begins a step; may wait for the user first. */
-        void step(String title) throws InterruptedException;
-
         void evidence(String fact);
+
+        /** Says how much of a long step is done. */
+        void progress(long done, long total);
+
+        /** Chooses the keys that the table shows beside the steps. */
+        void show(List<String> keys);
     }
 
     private final ControlService control;
@@ -56,8 +60,7 @@ class ScenarioOperations extends ScenarioClient {
     /** The temporary settings of this scenario: the JSON that every node gets, by path. */
     private final Map<String, Record> settings = new LinkedHashMap<>();
 
-    private final String prefix =
-            "scenario:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
+    private final String prefix = ScenarioKeyNames.prefixOfRun(System.currentTimeMillis());
 
     private String addedNode = "";
 
@@ -76,12 +79,21 @@ class ScenarioOperations extends ScenarioClient {
     }
 
     /** Returns a key that no other run has used. */
-    final String key(Object name) {
+    final String key(String name) {
         return prefix + name;
     }
 
-    void step(String title) throws InterruptedException {
-        log.step(title);
+    /** Formats a measured time: 412 ms, 1.2 s. */
+    static String duration(long millis) {
+        return millis < 1_000 ? millis + " ms" : DisplayFormat.micros(millis * 1_000);
+    }
+
+    void progress(long done, long total) {
+        log.progress(done, total);
+    }
+
+    void show(List<String> keys) {
+        log.show(keys);
     }
 
     void evidence(String fact) {
@@ -124,6 +136,18 @@ class ScenarioOperations extends ScenarioClient {
         }
     }
 
+    /**
+     * Waits until every node has received the keys that it owns. A node that lacks keys would fetch
+     * them after its next start, together with the writes that it misses in the scenario.
+     */
+    void awaitNodesHaveTheirKeys() throws InterruptedException {
+        await(
+                "every node to have its keys",
+                () ->
+                        reports().values().stream()
+                                .allMatch(node -> node.synchronised() && node.pending().isEmpty()));
+    }
+
     /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
     void begin() throws InterruptedException {
         heal();
@@ -137,13 +161,13 @@ class ScenarioOperations extends ScenarioClient {
     void heal() throws InterruptedException {
         settings.clear();
         List<String> _ = control.endFaults();
-        long tookMillis = await("every node to be up", () -> areUp(nodes()));
+        await("every node to be up", () -> areUp(nodes()));
         retry(control::endFaults);
         if (nodes().contains(addedNode)) {
             await(addedNode + " to be told to leave", () -> leave(addedNode));
             await(addedNode + " to leave", () -> !nodes().contains(addedNode));
         }
-        evidence("all nodes are up after " + tookMillis + " ms, and all faults have ended");
+        evidence("all " + nodes().size() + " nodes are up, and no fault is left");
     }
 
     /**
@@ -235,15 +259,17 @@ class ScenarioOperations extends ScenarioClient {
 
     void kill(String... nodes) {
         actInParallel(Action.KILL, nodes);
-        evidence(String.join(" and ", nodes) + (nodes.length == 1 ? " is down" : " are down"));
+        evidence(
+                DisplayFormat.list(List.of(nodes))
+                        + (nodes.length == 1 ? " is down" : " are down"));
     }
 
     void start(String... nodes) throws InterruptedException {
         actInParallel(Action.RESTART, nodes);
-        String all = String.join(" and ", nodes);
+        String all = DisplayFormat.list(List.of(nodes));
         long tookMillis = await(all + " to be up", () -> areUp(List.of(nodes)));
         resendSettings();
-        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + tookMillis + " ms");
+        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + duration(tookMillis));
     }
 
     private boolean areUp(List<String> nodes) {

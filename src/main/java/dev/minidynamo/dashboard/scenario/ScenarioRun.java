@@ -1,15 +1,21 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.store.model.Key;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One run of a scenario: its steps, the evidence, and the verdict, as shown on the page and in
@@ -23,7 +29,7 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
      * The maximum time to wait for the user before a step. If it were longer, the temporary
      * settings of the nodes would end meanwhile.
      */
-    private static final int MAX_WAIT_MINUTES = 9;
+    public static final Duration MAX_PAUSE = Duration.ofMinutes(9);
 
     public enum State {
         RUNNING,
@@ -40,8 +46,12 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
         public volatile long tookMillis;
         public volatile State state = State.RUNNING;
 
-        Step(String title) {
-            this.title = title;
+        private final ScenarioStep planned;
+        private volatile String progress = "";
+
+        private Step(ScenarioStep planned) {
+            this.title = planned.title();
+            this.planned = planned;
         }
     }
 
@@ -50,40 +60,58 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
     public final String proves;
     public final List<String> promises;
     public final long startedMillis = System.currentTimeMillis();
+
+    /** The steps that have begun. */
     public final List<Step> steps = new CopyOnWriteArrayList<>();
+
     public volatile long tookMillis;
 
     /** The state in lower case: running, passed, failed or aborted. */
     public volatile String state = "running";
 
-    /** Whether the run waits for the user to continue it. */
+    /** Whether the run pauses before its next step. */
     public volatile boolean waiting;
 
     public volatile @Nullable String verdict;
 
-    private final Scenario.Script script;
-    private final boolean waitsForUser;
+    private final Function<ScenarioOperations, Scenario.Script> scriptFactory;
+    private final Duration pause;
     private final Runnable onChange;
     private final ScenarioOperations cluster;
+    private final ScenarioStep firstStep;
+    private final ScenarioStep lastStep;
     private final Semaphore next = new Semaphore(0);
     private final Thread thread =
             Thread.ofPlatform().daemon().name("scenario").unstarted(this::execute);
+    private volatile List<ScenarioStep> plan;
+    private volatile List<Key> shownKeys = List.of();
     private volatile boolean aborted;
 
-    /** With {@code waitsForUser}, the run waits before each step until {@link #next} is called. */
+    /** The run waits before each step until {@code pause} has passed or {@link #next} is called. */
     ScenarioRun(
             Scenario scenario,
-            boolean waitsForUser,
+            Duration pause,
             Runnable onChange,
             Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory) {
         this.scenario = scenario.name();
         this.title = scenario.title();
         this.proves = scenario.proves();
         this.promises = scenario.promises();
-        this.script = scenario.script();
-        this.waitsForUser = waitsForUser;
+        this.scriptFactory = scenario.script();
+        this.pause = pause;
         this.onChange = onChange;
         this.cluster = operationsFactory.apply(this);
+        this.firstStep =
+                new ScenarioStep(
+                        "Heal the cluster",
+                        "Each column of the table is a node. All of them are up.",
+                        cluster::begin);
+        this.lastStep =
+                new ScenarioStep(
+                        "Heal the cluster again",
+                        "The cluster returns to the nodes that it had, and all faults end.",
+                        cluster::heal);
+        this.plan = List.of(firstStep, lastStep);
     }
 
     void start() {
@@ -104,31 +132,40 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
         thread.interrupt();
     }
 
-    @Override
-    public void step(String title) throws InterruptedException {
-        endStep(State.PASSED);
-        if (waitsForUser) {
-            next.drainPermits();
-            waiting = true;
-            onChange.run();
-            boolean _ = next.tryAcquire(MAX_WAIT_MINUTES, TimeUnit.MINUTES);
-            waiting = false;
-            cluster.resendSettings();
+    /** Returns what the page shows of the run now. */
+    ScenarioStory story() {
+        String stateNow = state; // read first, so that a run that has ended has all its results
+        boolean running = stateNow.equals("running");
+        List<Step> begun = List.copyOf(steps);
+        List<ScenarioStory.Line> lines = new ArrayList<>();
+        for (ScenarioStep planned : plan) {
+            lines.add(
+                    begun.stream()
+                            .filter(step -> step.planned.equals(planned))
+                            .findFirst()
+                            .map(step -> line(step, running && step.equals(begun.getLast())))
+                            .orElseGet(
+                                    () -> ScenarioStory.Line.notBegun(planned.title(), running)));
         }
-        begin(title);
+        return new ScenarioStory(
+                stateNow,
+                waiting,
+                lines,
+                running ? "" : Objects.requireNonNullElse(verdict, ""),
+                startedMillis,
+                tookMillis,
+                shownKeys);
     }
 
-    private void begin(String title) {
-        steps.add(new Step(title));
-        onChange.run();
-    }
-
-    private void endStep(State end) {
-        Step last = steps.getLast();
-        if (last.state == State.RUNNING) {
-            last.tookMillis = System.currentTimeMillis() - last.startedMillis;
-            last.state = end;
-        }
+    private static ScenarioStory.Line line(Step step, boolean current) {
+        State state = step.state;
+        return new ScenarioStory.Line(
+                step.title,
+                state.name().toLowerCase(Locale.ROOT),
+                current ? step.planned.watch() : "",
+                state == State.RUNNING ? step.progress : "",
+                List.copyOf(step.evidence),
+                step.tookMillis);
     }
 
     @Override
@@ -137,15 +174,24 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
         onChange.run();
     }
 
+    /** Progress changes often, so pages get it only with their next sample. */
+    @Override
+    public void progress(long done, long total) {
+        steps.getLast().progress = done + " of " + total;
+    }
+
+    @Override
+    public void show(List<String> keys) {
+        shownKeys = keys.stream().map(Key::utf8).toList();
+        onChange.run();
+    }
+
     private void execute() {
         State end = State.FAILED;
         String summary;
         try {
-            begin("Heal the cluster");
-            cluster.begin();
-            script.run(cluster);
+            summary = "Passed: " + runScript();
             end = State.PASSED;
-            summary = "Passed: " + proves;
         } catch (ScenarioFailedException | InterruptedException e) {
             summary = "Failed: " + e.getMessage();
         } catch (RuntimeException | Error e) { // otherwise the state would stay "running"
@@ -158,19 +204,82 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
             summary = "Aborted.";
         }
         endStep(end);
-        waiting = false;
+        if (end == State.PASSED) {
+            pauseBeforeHealing();
+        }
         State finalState = end;
         String finalSummary = summary;
         Thread.ofPlatform().daemon().name("healing").start(() -> heal(finalState, finalSummary));
     }
 
+    /** Runs all steps but the last, and returns what they have measured. */
+    private String runScript() throws InterruptedException {
+        begin(firstStep);
+        Scenario.Script script = scriptFactory.apply(cluster);
+        try {
+            List<ScenarioStep> own = script.steps();
+            plan =
+                    Stream.of(List.of(firstStep), own, List.of(lastStep))
+                            .flatMap(List::stream)
+                            .toList();
+            firstStep.action().run();
+            for (ScenarioStep step : own) {
+                endStep(State.PASSED);
+                if (pause.isPositive()) {
+                    pause();
+                    cluster.resendSettings();
+                }
+                begin(step);
+                step.action().run();
+            }
+            return script.result();
+        } finally {
+            script.stop();
+        }
+    }
+
+    private void pause() throws InterruptedException {
+        next.drainPermits();
+        waiting = true;
+        onChange.run();
+        try {
+            boolean _ = next.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+        } finally {
+            waiting = false;
+        }
+    }
+
+    /** Lets the audience see the effect of the last step, which the healing would remove. */
+    private void pauseBeforeHealing() {
+        try {
+            if (pause.isPositive()) {
+                pause();
+            }
+        } catch (InterruptedException abort) {
+            Thread.currentThread().interrupt(); // every check has passed, so it only ends the pause
+        }
+    }
+
+    private void begin(ScenarioStep step) {
+        steps.add(new Step(step));
+        onChange.run();
+    }
+
+    private void endStep(State end) {
+        Step last = steps.getLast();
+        if (last.state == State.RUNNING) {
+            last.tookMillis = System.currentTimeMillis() - last.startedMillis;
+            last.state = end;
+        }
+    }
+
     /** Heals the cluster, and then publishes the verdict. */
     private void heal(State end, String summary) {
-        begin("Heal the cluster again");
+        begin(lastStep);
         State healed = State.PASSED;
         String failure = "";
         try {
-            cluster.heal();
+            lastStep.action().run();
         } catch (InterruptedException | RuntimeException | Error e) {
             healed = State.FAILED;
             failure = " Not healed: " + e.getMessage();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Service;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,10 @@ public class ScenarioService {
         this(
                 ScenarioCatalog.ALL,
                 log -> new ScenarioOperations(poller, supervisor, http, control, log),
-                name -> hub.reloadPart("scenario/" + name));
+                name -> {
+                    hub.announceChange("scenario/" + name);
+                    poller.pollSoon(); // pages get the step together with its effect on the nodes
+                });
     }
 
     /** {@code onChange} receives the name of a scenario whenever its run has changed. */
@@ -71,24 +75,39 @@ public class ScenarioService {
     }
 
     /**
-     * Returns the scenario that a page shows: the given one, or else the last one that ran, or else
-     * the first one of the list.
+     * Returns what a page shows. A running scenario is shown on every page. Otherwise a page gets
+     * the last run of the scenario that it names, or the list if there is no such run.
+     *
+     * @param name null for the page Live, which then gets null
      */
-    public synchronized Entry shown(@Nullable String name) {
-        String defaultName = current == null ? scenarios.getFirst().name() : current.scenario;
-        return all().stream()
-                .filter(entry -> entry.scenario().name().equals(name))
-                .findFirst()
-                .orElseGet(() -> find(defaultName));
+    public synchronized @Nullable ScenarioPanel panel(@Nullable String name) {
+        if (current != null && current.running()) {
+            return panelOf(current.scenario);
+        }
+        return name == null ? null : panelOf(name);
     }
 
-    /** Starts a run and returns immediately; throws an exception if another one is running. */
-    public synchronized ScenarioRun start(String name, boolean waitsForUser) {
+    /** Returns the last run of a scenario, or the list if it has not run or does not exist. */
+    public synchronized ScenarioPanel panelOf(String name) {
+        List<ScenarioPanel.Item> items = all().stream().map(ScenarioPanel.Item::of).toList();
+        ScenarioPanel.Item shown =
+                items.stream()
+                        .filter(item -> item.name().equals(name))
+                        .findFirst()
+                        .orElse(items.getFirst());
+        ScenarioRun last = runs.get(name);
+        return new ScenarioPanel(items, shown, last == null ? null : last.story());
+    }
+
+    /**
+     * Starts a run and returns immediately; throws an exception if another one is running.
+     *
+     * @param pause how long the run waits before each step, unless {@link #next} is called
+     */
+    public synchronized ScenarioRun start(String name, Duration pause) {
         Scenario scenario = find(name).scenario();
         requireNoneRunning();
-        current =
-                new ScenarioRun(
-                        scenario, waitsForUser, () -> onChange.accept(name), operationsFactory);
+        current = new ScenarioRun(scenario, pause, () -> onChange.accept(name), operationsFactory);
         runs.put(name, current);
         current.start();
         return current;

@@ -5,76 +5,102 @@ import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/** Two people fill one shopping cart on the two sides of a split network (Dynamo §4.4). */
-final class ShoppingCartScenario {
+/**
+ * Two people fill one shopping cart on the two sides of a split network (Dynamo §4.4). They write
+ * the same to an ordinary key, which keeps only the later write.
+ */
+final class ShoppingCartScenario implements Scenario.Script {
 
-    private ShoppingCartScenario() {}
+    private final ScenarioOperations cluster;
+    private final String alone;
+    private final List<String> others;
+    private final String cart;
+    private final String ordinary;
 
-    static void run(ScenarioOperations cluster) throws InterruptedException {
+    ShoppingCartScenario(ScenarioOperations cluster) {
         List<String> prefixes = cluster.config().siblings();
         cluster.check(
                 !prefixes.isEmpty(),
                 "This cluster has no keys that keep both values. Configure some in nodes.json:"
                         + " \"siblings\": [\"cart/\"].");
-        String cart = ScenarioKeySet.ofTwoNodes(cluster, prefixes.getFirst());
-        split(cluster, cart);
-        String first = cluster.nodes().get(0);
-        String second = cluster.nodes().get(1);
-        await(cluster, cart, List.of("bread", "milk"));
-        cluster.evidence("nothing was lost: the cart has both values, bread and milk");
-
-        cluster.step("Merge them");
-        ScenarioClient.Read both = cluster.read(first, cart);
-        Write merged = cluster.write(first, cart, "bread, milk", both.context(), 0);
-        cluster.check(
-                merged.acknowledged(), "The merge was answered with " + merged.status() + ".");
-        await(cluster, cart, List.of("bread, milk"));
-        cluster.evidence("the merged value has replaced both");
-
-        String ordinary = ScenarioKeySet.ofTwoNodes(cluster, "");
-        split(cluster, ordinary);
-        await(cluster, ordinary, List.of("bread"));
-        cluster.evidence(
-                "milk was lost: for an ordinary key, the last write wins, here the bread through "
-                        + second);
+        List<String> nodes = cluster.nodes();
+        this.cluster = cluster;
+        this.alone = nodes.getFirst();
+        this.others = nodes.subList(1, nodes.size());
+        this.cart = ScenarioKeySet.ofTwoNodes(cluster, prefixes.getFirst(), "ann");
+        this.ordinary = ScenarioKeySet.ofTwoNodes(cluster, "", "plain");
     }
 
-    /** Adds milk through the first node, which is cut off, and then bread through the second. */
-    private static void split(ScenarioOperations cluster, String key) throws InterruptedException {
-        List<String> nodes = cluster.nodes();
-        String alone = nodes.getFirst();
-        List<String> others = nodes.subList(1, nodes.size());
+    @Override
+    public List<ScenarioStep> steps() {
+        String second = others.getFirst();
+        return List.of(
+                new ScenarioStep(
+                        "Cut " + alone + " off from " + DisplayFormat.list(others),
+                        "The first row is a cart, which keeps concurrent values. The second row is"
+                            + " an ordinary key.",
+                        this::split),
+                new ScenarioStep(
+                        "Write milk to both keys through " + alone,
+                        "Only " + alone + " gets the milk.",
+                        () -> add(alone, "milk")),
+                new ScenarioStep(
+                        "Write bread to both keys through " + second,
+                        "The two sides now disagree about both keys.",
+                        () -> add(second, "bread")),
+                new ScenarioStep(
+                        "Heal the network",
+                        "The cart gets both values. The ordinary key keeps only the last write, so"
+                            + " its milk is lost.",
+                        this::heal),
+                new ScenarioStep(
+                        "Read the cart, and write the merged value",
+                        "One value replaces the two values of the cart.",
+                        this::merge));
+    }
 
-        cluster.step("Cut " + alone + " off from " + DisplayFormat.list(others));
+    private void split() {
+        cluster.show(List.of(cart, ordinary));
         cluster.cutOff(alone);
         cluster.evidence(alone + " and the others cannot exchange messages");
+    }
 
-        cluster.step("Add milk on one side and bread on the other side of " + key);
-        add(cluster, alone, key, "milk");
-        add(cluster, others.getFirst(), key, "bread");
+    private void add(String coordinator, String item) {
+        for (String key : List.of(cart, ordinary)) {
+            Write write = cluster.write(coordinator, key, item, "", 1);
+            cluster.check(
+                    write.acknowledged(), item + " was answered with " + write.status() + ".");
+        }
+        cluster.evidence("both writes succeeded, with w=1");
+    }
 
-        cluster.step("Heal the network");
+    private void heal() throws InterruptedException {
         cluster.clearLinkFaults();
+        await(cart, List.of("bread", "milk"));
+        await(ordinary, List.of("bread"));
+        cluster.evidence("the cart has bread and milk, the ordinary key only bread");
     }
 
-    private static void add(ScenarioOperations cluster, String coordinator, String key, String item)
-            throws InterruptedException {
-        Write write = cluster.write(coordinator, key, item, "", 1);
-        cluster.check(write.acknowledged(), item + " was answered with " + write.status() + ".");
-        cluster.evidence(item + " was added through " + coordinator + ", with w=1");
+    private void merge() throws InterruptedException {
+        ScenarioClient.Read both = cluster.read(alone, cart);
+        Write merged = cluster.write(alone, cart, "bread, milk", both.context(), 0);
+        cluster.check(
+                merged.acknowledged(), "The merge was answered with " + merged.status() + ".");
+        await(cart, List.of("bread, milk"));
+        cluster.evidence("every node answers with the one value “bread, milk”");
     }
 
-    private static void await(ScenarioOperations cluster, String key, List<String> values)
-            throws InterruptedException {
-        String quoted =
-                values.stream().map("\"%s\""::formatted).collect(Collectors.joining(" and "));
+    private void await(String key, List<String> values) throws InterruptedException {
         Predicate<String> answers = node -> cluster.read(node, key).values().equals(values);
-        long tookMillis =
-                cluster.await(
-                        "every node to answer " + quoted,
-                        () -> cluster.nodes().stream().allMatch(answers));
-        cluster.evidence("every node answers " + quoted + " after " + tookMillis + " ms");
+        cluster.await(
+                "every node to answer " + values + " for " + key,
+                () -> cluster.nodes().stream().allMatch(answers));
+    }
+
+    @Override
+    public String result() {
+        return "After the split, all %d nodes returned both values of the cart, until a client merged them. The ordinary key kept 1 of its 2 acknowledged writes: the milk was lost."
+                .formatted(others.size() + 1);
     }
 }

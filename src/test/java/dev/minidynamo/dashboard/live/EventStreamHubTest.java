@@ -108,7 +108,7 @@ class EventStreamHubTest {
     @Test
     void aPageThatFallsBehindGetsTheWholeStateAndStaysConnected() throws Exception {
         MvcResult page = connected();
-        hub.reloadPart("scenario/handoff");
+        hub.announceChange("scenario/handoff");
         for (int i = 0; i < MANY; i++) {
             timeline.add("n1", "hints", "hint stored", "event " + i);
         }

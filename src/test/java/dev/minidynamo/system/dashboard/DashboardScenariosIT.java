@@ -5,9 +5,11 @@ import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.HasAttributeOptions;
 import com.microsoft.playwright.options.BoundingBox;
 
 import dev.minidynamo.system.support.HostedProgram;
@@ -38,7 +40,20 @@ class DashboardScenariosIT extends DashboardFixture {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private static final double LOOK_AGAIN_MILLIS = 300;
+    /** A step can start or remove a node, which takes long on a busy machine. */
+    private static final HasAttributeOptions STEP_TIMEOUT =
+            new HasAttributeOptions().setTimeout(120_000);
+
+    /** Returns what does not fit into the window: a part of the steps, or of the table. */
+    private static final String OUTSIDE =
+            """
+            () => [...document.querySelectorAll('#scenarios, #story-steps li, #copies tr, #stores .shares, #stores .hints')]
+              .filter(part => {
+                const { top, right, bottom } = part.getBoundingClientRect();
+                return top < 0 || right > innerWidth || bottom > innerHeight || part.scrollWidth > part.clientWidth + 8;
+              })
+              .map(part => part.innerText)\
+            """;
 
     @ParameterizedTest
     @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure", "shopping-cart"})
@@ -84,36 +99,67 @@ class DashboardScenariosIT extends DashboardFixture {
 
         String text = Files.readString(report);
         assertThat(command.exitStatus()).as(text).isZero();
-        passed(name, JSON.readTree(text));
+        JsonNode run = JSON.readTree(text);
+        passed(name, run);
+
+        Page page = openOnALaptop("/?scenario=" + name);
+        seen(page.locator(".verdict")).hasText(run.path("verdict").asString());
+        seen(page.locator("#story-steps > li")).hasCount(run.path("steps").size());
+        seen(page.locator("#copies th").first()).hasText(Pattern.compile("^[a-z/]+(-\\d+)?$"));
+        assertFits(page);
+    }
+
+    private static Page openOnALaptop(String path) {
+        Page page =
+                chromium.open(
+                        cluster.dashboardUrl() + path,
+                        new Browser.NewContextOptions().setViewportSize(1366, 680));
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        return page;
+    }
+
+    private static void assertFits(Page page) {
+        assertThat(page.evaluate(OUTSIDE)).isEqualTo(List.of());
+        BoundingBox steps = page.locator("#scenarios").boundingBox();
+        assertThat(page.locator("#nodes").boundingBox().x)
+                .as("the table is beside the steps")
+                .isGreaterThan(steps.x + steps.width);
     }
 
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
-
-        Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
-        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        Page page = openOnALaptop("/?scenario=");
+        seen(page.locator(".scenario-list li")).hasCount(9);
+        assertFits(page);
         Locator report = page.locator(".report");
+        Locator steps = page.locator("#story-steps > li");
+        Locator next = page.locator("#next-step");
         page.locator(".wait input").check();
         page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
-        seen(report).hasAttribute("data-state", "running");
-        seen(report).isFocused();
-        seen(page.locator("#ring")).isInViewport();
-        seen(page.locator("#copies")).isInViewport();
-        seen(page.locator("#next-step")).isVisible();
+        seen(next).isFocused();
+        seen(steps).hasCount(8);
         page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
         BoundingBox message = page.locator(".toast").boundingBox();
-        BoundingBox step = page.locator(".now").boundingBox();
-        assertThat(message.x).as("it hides no step").isGreaterThan(step.x + step.width);
+        BoundingBox story = report.boundingBox();
+        assertThat(message.x).as("it hides no step").isGreaterThan(story.x + story.width);
         assertThat(violations(page)).isEmpty();
-        while ("running".equals(report.getAttribute("data-state"))) {
+        for (int step = 0; step < 7; step++) {
+            seen(steps.nth(step)).hasAttribute("data-state", "passed", STEP_TIMEOUT);
+            seen(next).isEnabled();
+            seen(steps.nth(step).locator(".watch")).isVisible();
+            if (steps.nth(step).innerText().contains("Write a new value")) {
+                seen(page.locator("#copies [data-node=n2][data-state=old]")).hasCount(5);
+                seen(page.locator("#copies .tag[data-target=n2]").nth(4)).isVisible();
+            }
+            assertFits(page);
             page.keyboard().press("n");
-            page.waitForTimeout(LOOK_AGAIN_MILLIS);
         }
-        seen(page.locator(".now")).hasCount(0);
-        seen(report.locator(".step").first()).containsText("passed in ");
-        seen(report.locator(".verdict")).containsText("Passed: ");
+        seen(report).hasAttribute("data-state", "passed", STEP_TIMEOUT);
+        seen(report.locator(".verdict")).containsText("All 30 writes succeeded while n2 was down.");
         seen(page.locator(".node[data-condition=up]")).hasCount(3);
-        seen(report.locator(".steps ul li").first()).isVisible();
+        assertFits(page);
+        report.getByText("All measurements").click();
+        seen(report.locator("dt").first()).containsText("passed in ");
         assertThat(violations(page)).isEmpty();
 
         Download download = page.waitForDownload(report.getByText("JSON report")::click);
@@ -126,16 +172,18 @@ class DashboardScenariosIT extends DashboardFixture {
     }
 
     @Test
-    void ofTwoScenariosThatChangeAtOnceThePageShowsTheLater() {
-        Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
-        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+    void liveShowsAScenarioThatWasStartedElsewhereAndStaysWithItsResult() {
+        Page page = openOnALaptop("/");
+        seen(page.locator("#scenarios")).isHidden();
 
-        page.evaluate(
-                "import('/js/bus.js').then(({ tell }) => ['quorum-loss', 'durability'].forEach(name"
-                        + " => tell('changed', { part: `scenario/${name}`, version: 1 })))");
+        post("/control/scenarios/tombstone?wait=true");
+        seen(page.locator("#next-step")).isEnabled();
+        page.locator("#abort-scenario").click();
 
-        seen(page.locator("[data-scenario][aria-current]"))
-                .hasAttribute("data-scenario", "durability");
+        seen(page.locator(".verdict")).hasText("Aborted.");
+        assertThat(page.url()).endsWith("/?scenario=tombstone");
+        page.getByText("All scenarios").click();
+        seen(page.locator("#scenario-tombstone")).containsText("aborted");
     }
 
     private static void passed(String name, JsonNode report) {

@@ -57,7 +57,7 @@ class DashboardUseIT extends DashboardFixture {
         seen(page.find(".sentence")).containsText("3 of 3 nodes up · writes OK (W=2)");
         seen(page.find(".arcs")).hasCount(3);
         seen(page.find(".node[data-condition=up]")).hasCount(3);
-        seen(page.find(".scenario-list li")).hasCount(9);
+        seen(page.find("#scenarios")).isHidden();
         seen(page.find(".chart canvas")).hasCount(3);
         seen(page.find("#events li").first()).isVisible();
 

@@ -12,8 +12,8 @@ import org.springframework.web.util.UrlPathHelper;
 import java.util.List;
 
 /**
- * Gives a request for {@code /control} to {@link ControlFormController} only if its {@code Accept}
- * header names HTML, as that of a browser does. Spring would also take {@code text/*} for HTML.
+ * Lets a request for {@code /control} accept JSON whatever its {@code Accept} header says. {@link
+ * FormResponses} replaces the JSON if the header names HTML, as that of a browser does.
  */
 public final class ControlContentNegotiation extends HeaderContentNegotiationStrategy {
 
@@ -26,8 +26,14 @@ public final class ControlContentNegotiation extends HeaderContentNegotiationStr
                 .startsWith("/control/")) {
             return super.resolveMediaTypes(request);
         }
+        return acceptsHtml(servlet)
+                ? List.of(MediaType.TEXT_HTML, MediaType.ALL)
+                : MEDIA_TYPE_ALL_LIST;
+    }
+
+    /** Spring would also take {@code text/*} for HTML. */
+    static boolean acceptsHtml(HttpServletRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);
-        boolean html = accept != null && accept.contains(MediaType.TEXT_HTML_VALUE);
-        return html ? List.of(MediaType.TEXT_HTML, MediaType.ALL) : MEDIA_TYPE_ALL_LIST;
+        return accept != null && accept.contains(MediaType.TEXT_HTML_VALUE);
     }
 }

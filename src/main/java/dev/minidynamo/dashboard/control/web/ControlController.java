@@ -5,6 +5,7 @@ import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
@@ -28,13 +29,15 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.ModelAndView;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Controls nodes, links and scenarios, and answers in JSON. {@link ControlFormController} has the
- * same routes for HTML forms.
+ * Controls nodes, links and scenarios, and answers in JSON. {@link FormResponses} turns the answers
+ * into pages for HTML forms.
  */
 @RestController
 @RequestMapping("/control")
@@ -58,21 +61,28 @@ class ControlController {
     private final ConsoleService console;
     private final ScenarioService scenarios;
     private final TrafficGenerator traffic;
+    private final FormResponses forms;
 
     ControlController(
             ControlService control,
             ConsoleService console,
             ScenarioService scenarios,
-            TrafficGenerator traffic) {
+            TrafficGenerator traffic,
+            FormResponses forms) {
         this.control = control;
         this.console = console;
         this.scenarios = scenarios;
         this.traffic = traffic;
+        this.forms = forms;
     }
 
     @PostMapping("/nodes/{id}/{action}")
     Done act(@PathVariable String id, @PathVariable String action) {
-        return new Done(control.act(id, NodeProcessControl.Action.of(action)));
+        NodeProcessControl.Action known = NodeProcessControl.Action.of(action);
+        if (forms.isUnconfirmed() && control.stopsWrites(id, known)) {
+            throw new UnconfirmedActionException("Without " + id, action + " " + id);
+        }
+        return new Done(control.act(id, known));
     }
 
     @PostMapping("/nodes/{id}/snapshot")
@@ -111,12 +121,20 @@ class ControlController {
 
     @PostMapping("/links")
     Done injectLinkFault(@FormOrJson ControlForms.Link form) {
-        return new Done(control.injectLinkFault(form.fault()));
+        LinkFaultRequest fault = form.fault();
+        if (forms.isUnconfirmed() && control.stopsWrites(fault)) {
+            String ends = fault.a() + " and " + fault.b();
+            throw new UnconfirmedActionException("With no link between " + ends, "cut " + ends);
+        }
+        return new Done(control.injectLinkFault(fault));
     }
 
     /** Cuts all links between the first half of the nodes and the others. */
     @PostMapping("/split")
     Done split() {
+        if (forms.isUnconfirmed() && control.splitStopsWrites()) {
+            throw new UnconfirmedActionException("With the network split", "split the network");
+        }
         return new Done(control.split());
     }
 
@@ -155,8 +173,9 @@ class ControlController {
     @PostMapping("/scenarios/{name}")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
+        Duration pause = Duration.ofSeconds(form.pauseSeconds());
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
-        return scenarios.start(name, form.waits());
+        return scenarios.start(name, form.waits() ? ScenarioRun.MAX_PAUSE : pause);
     }
 
     /** Continues a waiting scenario with its next step. */
@@ -192,6 +211,11 @@ class ControlController {
         return answer.body(Objects.requireNonNullElse(entry.last(), entry));
     }
 
+    @ExceptionHandler
+    ModelAndView askFirst(UnconfirmedActionException action) {
+        return forms.confirmation(action);
+    }
+
     @ExceptionHandler({ControlException.class, IllegalArgumentException.class})
     ResponseEntity<ProblemDetail> refused(RuntimeException failure) {
         return ResponseEntity.of(refusalOrThrow(failure).toProblem()).build();
@@ -202,7 +226,7 @@ class ControlController {
      * server then logs and answers with 500. Spring and Jetty report a parameter that they cannot
      * read by an exception whose cause is an {@link IllegalArgumentException}.
      */
-    static ControlException refusalOrThrow(RuntimeException failure) {
+    private static ControlException refusalOrThrow(RuntimeException failure) {
         if (failure instanceof ControlException refusal) {
             return refusal;
         }

@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.LateAnswerTracker;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -25,6 +26,7 @@ class ConsoleController {
     private final ClusterPoller poller;
     private final ConsoleService console;
     private final ConsoleHistory history;
+    private final LateAnswerTracker lateAnswers;
     private final LiveFragments fragments;
     private final LivePage page;
 
@@ -32,11 +34,13 @@ class ConsoleController {
             ClusterPoller poller,
             ConsoleService console,
             ConsoleHistory history,
+            LateAnswerTracker lateAnswers,
             LiveFragments fragments,
             LivePage page) {
         this.poller = poller;
         this.console = console;
         this.history = history;
+        this.lateAnswers = lateAnswers;
         this.fragments = fragments;
         this.page = page;
     }
@@ -61,7 +65,8 @@ class ConsoleController {
             return new ModelAndView("parts/console :: result", answer).addObject("form", form);
         }
         poller.look();
-        return page.view(fields, form, sent.get("scenario")).addAllObjects(answer);
+        return page.view(fields, form, new LivePageQuery(sent.get("scenario"), null))
+                .addAllObjects(answer);
     }
 
     /** Returns the question that a request of either console would get, and sends nothing. */
@@ -79,8 +84,10 @@ class ConsoleController {
             if (fragments.choose(fields) != null) {
                 history.add(form, result, poller.snapshot());
             }
+            long now = System.currentTimeMillis(); // the time of the answer
             answer.addAttribute("result", result)
-                    .addAttribute("now", System.currentTimeMillis()); // the time of the answer
+                    .addAttribute("replicaAnswers", lateAnswers.add(form, result, now))
+                    .addAttribute("now", now);
             return form;
         } catch (IllegalArgumentException e) {
             answer.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""))

@@ -1,11 +1,15 @@
 package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleChoices;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.LateAnswerTracker;
+import dev.minidynamo.dashboard.console.ReplicaAnswers;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.HealthView;
@@ -17,6 +21,9 @@ import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.TrafficView;
+import dev.minidynamo.dashboard.scenario.ScenarioPanel;
+import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
@@ -24,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The parts of the page Live that change with the cluster, and the record that each one shows. */
 @Component
@@ -58,7 +66,9 @@ class LiveFragments {
 
     record LookupOffer(KeyCopiesTable.RingKey ringKey) {}
 
-    record Copies(KeyCopiesTable.Rows rows) {}
+    record Copies(KeyCopiesTable.Rows rows, boolean ofScenario) {}
+
+    record TableNote(boolean ofScenario) {}
 
     record Stores(List<HintsAndDiskColumn> columns, RingGeometry ring, boolean readOnly) {}
 
@@ -79,13 +89,24 @@ class LiveFragments {
 
     record Buttons(boolean storeIsEmpty) {}
 
+    record Answers(ReplicaAnswers replicaAnswers, RingGeometry ring, DisplayFormat words) {}
+
     private final ClusterPoller poller;
     private final ConsoleService console;
+    private final ScenarioService scenarios;
+    private final LateAnswerTracker lateAnswers;
     private final Settings settings;
 
-    LiveFragments(ClusterPoller poller, ConsoleService console, Settings settings) {
+    LiveFragments(
+            ClusterPoller poller,
+            ConsoleService console,
+            ScenarioService scenarios,
+            LateAnswerTracker lateAnswers,
+            Settings settings) {
         this.poller = poller;
         this.console = console;
+        this.scenarios = scenarios;
+        this.lateAnswers = lateAnswers;
         this.settings = settings;
     }
 
@@ -100,12 +121,56 @@ class LiveFragments {
         }
     }
 
+    /** Makes the nodes report the keys that a page shows beside a scenario, and returns them. */
+    List<Key> chooseKeysOf(LivePageQuery query) {
+        ScenarioPanel panel = scenarios.panel(query.scenario());
+        return chooseKeysOf(panel == null ? null : panel.story());
+    }
+
+    private List<Key> chooseKeysOf(@Nullable ScenarioStory story) {
+        List<Key> keys = story == null ? List.of() : story.keys();
+        keys.forEach(poller::choose);
+        return keys;
+    }
+
+    /** Returns the answers of the replicas in the console, if the page waits for late ones. */
+    Optional<Fragment> lateAnswersAt(Moment moment, LivePageQuery query) {
+        return Optional.ofNullable(query.answer())
+                .map(id -> lateAnswers.after(moment.snapshot(), id))
+                .map(answers ->
+                        new Fragment(
+                                "parts/console",
+                                "replica-answers",
+                                new Answers(answers, moment.cluster().ring(), WORDS)));
+    }
+
+    /** Beside a scenario, the table has the keys of that scenario instead of the newest ones. */
+    private KeyCopiesTable table(
+            Moment moment, @Nullable Key chosen, @Nullable ScenarioStory story) {
+        ClusterSnapshot sample = moment.snapshot();
+        if (story == null) {
+            return KeyCopiesTable.of(sample, chosen, moment.totalKeys());
+        }
+        List<KeyCopyComparison> rows =
+                chooseKeysOf(story).stream()
+                        .filter(sample.copies()::covers)
+                        .map(key -> sample.copies().compare(key, sample.ring()))
+                        .toList();
+        return KeyCopiesTable.of(sample, rows, chosen, moment.totalKeys());
+    }
+
     List<Fragment> at(Moment moment, ConsoleFields fields) {
+        return at(moment, fields, new LivePageQuery(null, null));
+    }
+
+    List<Fragment> at(Moment moment, ConsoleFields fields, LivePageQuery query) {
+        ScenarioPanel panel = scenarios.panel(query.scenario());
+        ScenarioStory story = panel == null ? null : panel.story();
         Key chosen = choose(fields);
         ClusterView cluster = moment.cluster();
         RingGeometry ring = cluster.ring();
         boolean readOnly = settings.readOnly();
-        KeyCopiesTable table = KeyCopiesTable.of(moment.snapshot(), chosen, moment.totalKeys());
+        KeyCopiesTable table = table(moment, chosen, story);
         KeyCopiesTable.RingKey ringKey = new KeyCopiesTable.RingKey(table.shown(), chosen != null);
         ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
         List<NodeAddress> addresses =
@@ -132,7 +197,10 @@ class LiveFragments {
                         "parts/live", "ring-key", new KeyOnRing(ringKey, table.deliveries(), ring)),
                 new Fragment("parts/live", "walk", new Walk(ringKey, ring)),
                 new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
-                new Fragment("parts/live", "copies", new Copies(table.body())),
+                new Fragment("parts/live", "copies", new Copies(table.body(), story != null)),
+                new Fragment("parts/live", "table-note", new TableNote(story != null)),
+                LookupPart.at(moment, fields),
+                ScenarioPart.of(panel),
                 new Fragment("parts/live", "stores", new Stores(table.columns(), ring, readOnly)),
                 new Fragment("parts/nodes", "node-heads", new Heads(heads, readOnly)),
                 new Fragment(

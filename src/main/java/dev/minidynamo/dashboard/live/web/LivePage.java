@@ -10,7 +10,6 @@ import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.store.model.Key;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -23,30 +22,17 @@ class LivePage {
 
     private final EventStreamHub hub;
     private final LiveFragments fragments;
-    private final LookupPart lookup;
-    private final ScenarioPart scenarios;
 
-    LivePage(
-            EventStreamHub hub,
-            LiveFragments fragments,
-            LookupPart lookup,
-            ScenarioPart scenarios) {
+    LivePage(EventStreamHub hub, LiveFragments fragments) {
         this.hub = hub;
         this.fragments = fragments;
-        this.lookup = lookup;
-        this.scenarios = scenarios;
     }
 
-    /**
-     * @param form what the console shows
-     * @param scenario the one to show; null for the usual view
-     */
-    ModelAndView view(ConsoleFields fields, ConsoleForm form, @Nullable String scenario) {
-        ModelAndView page = new ModelAndView("index", lookup.model(fields));
+    /** {@code form} is what the console shows. */
+    ModelAndView view(ConsoleFields fields, ConsoleForm form, LivePageQuery query) {
         Moment moment = hub.moment();
         Key chosen = fragments.choose(fields);
-        return page.addAllObjects(Fragment.variablesOf(fragments.at(moment, fields)))
-                .addAllObjects(scenarios.model(scenario))
+        return new ModelAndView("index", Fragment.variablesOf(fragments.at(moment, fields, query)))
                 .addObject("moment", moment)
                 .addObject("config", moment.snapshot().config())
                 .addObject("form", form)
@@ -56,6 +42,6 @@ class LivePage {
                 .addObject("samples", hub.samples())
                 .addObject("timeline", moment.events())
                 .addObject("categories", EventTimeline.CATEGORIES)
-                .addObject("view", scenario == null ? "live" : "scenarios");
+                .addObject("view", query.scenario() == null ? "live" : "scenarios");
     }
 }

@@ -7,15 +7,17 @@ import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.store.model.Key;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Serves the page Live, and its fragments. */
 @Controller
@@ -52,30 +54,39 @@ class PageController {
             ConsoleFields fields,
             PlanPart.Query change,
             HintListPart.Query hintList,
-            @RequestParam(required = false) @Nullable String scenario) {
-        Key chosen = fragments.choose(fields);
-        if (chosen != null && !poller.snapshot().copies().covers(chosen)) {
+            LivePageQuery query) {
+        Stream<Key> keys =
+                Stream.concat(
+                        Stream.ofNullable(fragments.choose(fields)),
+                        fragments.chooseKeysOf(query).stream());
+        if (!keys.allMatch(poller.snapshot().copies()::covers)) {
             poller.look();
         }
-        return page.view(fields, fields.keyAndValue().request(poller.snapshot()), scenario)
+        return page.view(fields, fields.keyAndValue().request(poller.snapshot()), query)
                 .addAllObjects(plan.model(change))
-                .addAllObjects(hints.model(hintList))
+                .addAllObjects(Fragment.variablesOf(List.of(hints.now(hintList))))
                 .addObject("filledKey", fields.encodedKey().encoded());
     }
 
     @GetMapping(path = "/events", params = "page=live")
-    SseEmitter stream(ConsoleFields fields) {
-        return hub.connect(view(fields));
+    SseEmitter stream(ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
+        return hub.connect(view(fields, hintList, query));
     }
 
     @GetMapping(path = "/events/state", params = "page=live")
     @ResponseBody
-    JsonNode poll(ConsoleFields fields) {
-        return hub.state(view(fields));
+    JsonNode poll(ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
+        return hub.state(view(fields, hintList, query));
     }
 
-    private EventStreamHub.PageView view(ConsoleFields fields) {
-        return moment -> renderer.render(fragments.at(moment, fields));
+    private EventStreamHub.PageView view(
+            ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
+        return moment -> {
+            List<Fragment> all = new ArrayList<>(fragments.at(moment, fields, query));
+            hints.recent(hintList).ifPresent(all::add);
+            fragments.lateAnswersAt(moment, query).ifPresent(all::add);
+            return renderer.render(all);
+        };
     }
 
     @GetMapping("/parts/live")

@@ -16,6 +16,7 @@ import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.TrafficView;
+import dev.minidynamo.store.model.Key;
 
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -37,17 +38,14 @@ class LiveHtmlTest extends AbstractDashboardTest {
     @Autowired private LiveFragments fragments;
     @Autowired private FragmentRenderer renderer;
 
-    private Document page(ClusterSnapshot sample, EventTimeline.Event... events) {
+    private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
         TrafficView traffic = new TrafficView(true, "", "92", "3", "failing", "n1 refused");
-        Moment moment =
-                new Moment(
-                        sample,
-                        ClusterView.of(sample, Map.of()),
-                        traffic,
-                        List.of(events),
-                        0,
-                        false,
-                        NOW);
+        return new Moment(
+                sample, ClusterView.of(sample, Map.of()), traffic, List.of(events), 0, false, NOW);
+    }
+
+    private Document page(ClusterSnapshot sample, EventTimeline.Event... events) {
+        Moment moment = moment(sample, events);
         ConsoleFields none = JsonMapper.shared().readValue("{}", ConsoleFields.class);
         String html = String.join("", renderer.render(fragments.at(moment, none)).values());
         return Jsoup.parse(html, Parser.xmlParser()); // parts of tables stand outside of a table
@@ -76,6 +74,49 @@ class LiveHtmlTest extends AbstractDashboardTest {
         assertThat(page.select("#node-n2 button:not([disabled])").eachText())
                 .containsExactly("Restart", "Remove");
         assertThat(page.select("#heal").text()).isEqualTo("Heal all1");
+    }
+
+    @Test
+    void theLookupHasTheVersionsAndHintsOfTheSample() {
+        ClusterSnapshot sample =
+                new SampleCopies()
+                        .copy("lunch", "soup", MINUTE, "n2")
+                        .copy("lunch", "fish", 5_000, "n1")
+                        .hint("lunch", "fish", 5_000, "n1", "n2")
+                        .in(SampleSnapshots.healthy(3));
+        ConsoleFields lunch =
+                JsonMapper.shared().convertValue(Map.of("key", "lunch"), ConsoleFields.class);
+
+        Document lookup =
+                Jsoup.parse(
+                        renderer.render(List.of(LookupPart.at(moment(sample), lunch)))
+                                .get("lookup-result"));
+
+        assertThat(lookup.select("tbody tr").eachAttr("data-node"))
+                .isEqualTo(
+                        sample.ring().owners(Key.utf8("lunch")).stream()
+                                .map(Object::toString)
+                                .toList());
+        assertThat(lookup.select("[data-node=n1]").text())
+                .contains("newest 4 B hint for n2", "UTC by n1");
+        assertThat(lookup.select("[data-node=n2] .answer").text()).isEqualTo("stale");
+        assertThat(lookup.select("[data-node=n3] .answer").text()).isEqualTo("missing");
+    }
+
+    @Test
+    void theKeysOfAScenarioLoseTheirRunUnlessTheyWouldLookTheSame() {
+        SampleCopies copies = new SampleCopies();
+        for (String key :
+                List.of(
+                        "scenario:mydviyz1:tea",
+                        "cart/scenario:mydviyz1:ann",
+                        "scenario:mydviyz1:soup",
+                        "soup")) {
+            copies.copy(key, "leek", MINUTE, "n1");
+        }
+
+        assertThat(page(copies.in(SampleSnapshots.healthy(3))).select("#copies th").eachText())
+                .containsExactly("tea", "cart/ann", "scenario:mydviyz1:soup", "soup");
     }
 
     @Test

@@ -1,0 +1,50 @@
+package dev.minidynamo.dashboard.console;
+
+import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.dashboard.console.ConsoleResult.Row;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The answers of the replicas to one request of the console.
+ *
+ * @param id names them in {@link LateAnswerTracker}; empty if no answer can follow
+ * @param version the version that the request has written or found
+ */
+public record ReplicaAnswers(String id, Map<String, List<Row>> rounds, @Nullable String version) {
+
+    static ReplicaAnswers of(String id, ConsoleResult result) {
+        ExplainResponse response = result.response();
+        return new ReplicaAnswers(
+                id, result.rounds(), response == null ? null : response.version());
+    }
+
+    boolean hasPending() {
+        return rounds.values().stream().flatMap(List::stream).anyMatch(ReplicaAnswers::isPending);
+    }
+
+    private static boolean isPending(Row row) {
+        return row.answer().equals(Kind.PENDING.word());
+    }
+
+    /** Returns a copy in which the pending nodes that have {@code answered} are marked so. */
+    ReplicaAnswers withLate(Predicate<String> answered) {
+        Map<String, List<Row>> updated = new LinkedHashMap<>();
+        rounds.forEach((title, rows) ->
+                updated.put(
+                        title,
+                        rows.stream()
+                                .map(row ->
+                                        isPending(row) && answered.test(row.replica().node())
+                                                ? new Row(row.replica(), "answered", "later")
+                                                : row)
+                                .toList()));
+        return new ReplicaAnswers(id, updated, version);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.minidynamo.dashboard.scenario;
+
+import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** All nodes are killed while clients write, and no acknowledged write is lost. */
+final class DurabilityScenario implements Scenario.Script {
+
+    private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
+
+    /** By then, all clients write at full speed. */
+    private static final int WRITES_BEFORE_KILL = 200;
+
+    private final ScenarioOperations cluster;
+    private final ScenarioKeySet keys;
+    private final String[] nodes;
+    private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
+    private final AtomicInteger tried = new AtomicInteger();
+
+    DurabilityScenario(ScenarioOperations cluster) {
+        this.cluster = cluster;
+        this.keys = new ScenarioKeySet(cluster);
+        this.nodes = cluster.nodes().toArray(String[]::new);
+    }
+
+    @Override
+    public List<ScenarioStep> steps() {
+        return List.of(
+                keys.firstStep(KEYS, nodes[0]),
+                new ScenarioStep(
+                        "Kill all nodes while clients write more keys",
+                        "Every column turns grey. The data is now only on the disks.",
+                        this::killUnderLoad),
+                new ScenarioStep(
+                        "Start all nodes",
+                        "Each node replays its log, and comes back with its values.",
+                        () -> cluster.start(nodes)),
+                new ScenarioStep(
+                        "Read every acknowledged write",
+                        "No value has changed or is missing.",
+                        this::readAll));
+    }
+
+    private void killUnderLoad() throws InterruptedException {
+        AtomicBoolean writing = new AtomicBoolean(true);
+        ExecutorService clients = Executors.newCachedThreadPool();
+        for (int i = 0; i < 2 * nodes.length; i++) {
+            String coordinator = nodes[i % nodes.length];
+            clients.execute(() -> writeWhile(writing, coordinator));
+        }
+        try {
+            cluster.await(
+                    WRITES_BEFORE_KILL + " acknowledged writes",
+                    () -> acknowledged.size() >= WRITES_BEFORE_KILL);
+            cluster.kill(nodes);
+        } finally {
+            writing.set(false);
+            clients.close();
+        }
+        cluster.evidence(
+                acknowledged.size() + " of " + tried + " writes were acknowledged before the kill");
+    }
+
+    private void writeWhile(AtomicBoolean writing, String coordinator) {
+        Write write;
+        do {
+            int number = tried.incrementAndGet();
+            String key = cluster.key("order-" + number);
+            String value = ScenarioKeySet.word(number, Word.FIRST);
+            write = cluster.write(coordinator, key, value);
+            if (write.acknowledged()) {
+                acknowledged.put(key, value);
+            }
+        } while (writing.get() && write.status() != 0);
+    }
+
+    private void readAll() throws InterruptedException {
+        int read = 0;
+        for (Map.Entry<String, String> write : acknowledged.entrySet()) {
+            String coordinator = nodes[read % nodes.length];
+            cluster.await(
+                    write.getKey() + " to be readable through " + coordinator,
+                    () -> write.getValue().equals(cluster.get(coordinator, write.getKey())));
+            cluster.progress(++read, acknowledgedWrites());
+        }
+        keys.checkAllReadable(nodes[0], Word.FIRST);
+        cluster.evidence(
+                "all %d acknowledged writes are readable: %d + %d"
+                        .formatted(acknowledgedWrites(), KEYS, read));
+    }
+
+    private int acknowledgedWrites() {
+        return KEYS + acknowledged.size();
+    }
+
+    @Override
+    public String result() {
+        return "All %d nodes were killed at once, in the middle of writing. After their restart, all %d acknowledged writes could be read."
+                .formatted(nodes.length, acknowledgedWrites());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.minidynamo.dashboard.scenario;
+
+import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
+
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+
+import java.util.List;
+
+/** Writes are refused while fewer than W nodes are up. */
+final class QuorumLossScenario implements Scenario.Script {
+
+    private final ScenarioOperations cluster;
+    private final List<String> nodes;
+    private final int needed;
+    private final List<String> victims;
+    private final String before;
+    private final String during;
+    private final String after;
+    private long refusalMicros;
+    private long recoveryMillis;
+
+    QuorumLossScenario(ScenarioOperations cluster) {
+        this.cluster = cluster;
+        this.nodes = cluster.nodes();
+        this.needed = cluster.config().w();
+        cluster.check(needed > 1, "This scenario needs a cluster with W=2 or more.");
+        this.victims = nodes.subList(needed - 1, nodes.size());
+        this.before = cluster.key("tea");
+        this.during = cluster.key("soup");
+        this.after = cluster.key("fruit");
+    }
+
+    @Override
+    public List<ScenarioStep> steps() {
+        return List.of(
+                new ScenarioStep(
+                        "Write tea while all nodes are up",
+                        "Each owner of tea has its value.",
+                        this::writeBefore),
+                new ScenarioStep(
+                        "Kill " + DisplayFormat.list(victims),
+                        "The headline above says that writes are refused.",
+                        this::kill),
+                new ScenarioStep(
+                        "Try to write soup",
+                        "The write fails with 503, because too few nodes can store it.",
+                        this::writeDuring),
+                new ScenarioStep(
+                        "Start " + victims.getFirst() + ", and write fruit",
+                        "The write succeeds as soon as " + needed + " nodes are up.",
+                        this::writeAfter));
+    }
+
+    private Write write(String key, String value) {
+        return cluster.write(nodes.getFirst(), key, value);
+    }
+
+    private void writeBefore() {
+        cluster.show(List.of(before));
+        Write write = write(before, "mint");
+        cluster.check(write.acknowledged(), "The write was answered with " + write.status() + ".");
+        cluster.evidence("the write succeeded, with status " + write.status());
+    }
+
+    private void kill() {
+        cluster.kill(victims.toArray(String[]::new));
+        cluster.evidence(
+                "%d of %d nodes up, and a write needs W=%d"
+                        .formatted(needed - 1, nodes.size(), needed));
+    }
+
+    /** Until the coordinator has noticed the deaths, it still sends the write to the replicas. */
+    private void writeDuring() throws InterruptedException {
+        cluster.show(List.of(before, during));
+        checkRefused(write(during, "leek"));
+        cluster.await(
+                "a write to be refused before it is sent to any replica",
+                () -> write(during, "leek").rejected());
+        checkRefused(write(during, "leek"));
+    }
+
+    private void checkRefused(Write write) {
+        cluster.check(
+                write.status() == 503,
+                "The write was answered with " + write.status() + " instead of 503.");
+        refusalMicros = write.micros();
+        String counts = write.rejected() ? "nothing was sent" : write.counts() + " acknowledged";
+        cluster.evidence("503, " + counts + ", after " + DisplayFormat.micros(refusalMicros));
+    }
+
+    private void writeAfter() throws InterruptedException {
+        cluster.start(victims.getFirst());
+        cluster.show(List.of(before, during, after));
+        recoveryMillis =
+                cluster.await("a write to succeed", () -> write(after, "plum").acknowledged());
+        cluster.evidence(
+                "the write succeeded "
+                        + duration(recoveryMillis)
+                        + " after "
+                        + victims.getFirst()
+                        + " was up");
+    }
+
+    @Override
+    public String result() {
+        return "With %d of %d nodes up and W=%d, a write got 503 after %s. Writes succeeded again %s after %s was back."
+                .formatted(
+                        needed - 1,
+                        nodes.size(),
+                        needed,
+                        DisplayFormat.micros(refusalMicros),
+                        duration(recoveryMillis),
+                        victims.getFirst());
+    }
+}

@@ -1,0 +1,29 @@
+package dev.minidynamo.dashboard.scenario;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * What a page shows of the scenarios: the run of one, or else the list with the description of one.
+ *
+ * @param story null if the page shows the list
+ */
+public record ScenarioPanel(List<Item> all, Item shown, @Nullable ScenarioStory story) {
+
+    /** A scenario; {@code state} is that of its last run, or empty if it has not run. */
+    public record Item(
+            String name, String title, String proves, List<String> promises, String state) {
+
+        static Item of(ScenarioService.Entry entry) {
+            Scenario scenario = entry.scenario();
+            ScenarioRun last = entry.last();
+            return new Item(
+                    scenario.name(),
+                    scenario.title(),
+                    scenario.proves(),
+                    scenario.promises(),
+                    last == null ? "" : last.state);
+        }
+    }
+}
