@@ -3,11 +3,9 @@ package dev.minidynamo.simulation.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
-import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
-import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Tag;
@@ -23,10 +21,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A simulator is worth what it finds: each planted bug is caught within 500 seeds. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -36,42 +34,12 @@ class MutantTest {
     /** Within how many seeds a mutant must be caught. */
     private static final int SEEDS = 500;
 
-    /** The seed offset of each kind of plan. A search takes the kinds in turn. */
-    private static final List<Long> KINDS =
-            List.of(
-                    0L,
-                    PlanGenerator.MEMBERS,
-                    PlanGenerator.FILES,
-                    PlanGenerator.BACKUPS,
-                    PlanGenerator.SPEEDS,
-                    OperatorPlanGenerator.FIRST_SEED,
-                    BulkPlanGenerator.FIRST_SEED,
-                    EarlyRemovalPlanGenerator.FIRST_SEED);
-
-    /** So few seeds catch these that the search takes long. */
-    private static final Set<String> RARE =
-            Set.of(
-                    "a node without data claims to be synchronised",
-                    "a gained partition counts as whole at the peers",
-                    "a tombstone is reaped though not all owners hold it",
-                    "a value expires by the clock of the node that is asked",
-                    "an old backup passes for the last data");
+    /** A search takes these kinds in turn. Carts have mutants of their own. */
+    private static final List<SeedKind> KINDS =
+            Stream.of(SeedKind.values()).filter(kind -> !kind.usesCarts()).toList();
 
     static List<MutantCatalog.Mutant> mutants() {
-        return MutantCatalog.all().stream()
-                .filter(mutant -> !RARE.contains(mutant.name()))
-                .toList();
-    }
-
-    static List<MutantCatalog.Mutant> rareMutants() {
-        return MutantCatalog.all().stream().filter(mutant -> RARE.contains(mutant.name())).toList();
-    }
-
-    @Tag("soak")
-    @ParameterizedTest
-    @MethodSource("rareMutants")
-    void isCaughtInTheEnd(MutantCatalog.Mutant mutant) {
-        isCaught(mutant);
+        return MutantCatalog.all();
     }
 
     /**
@@ -110,7 +78,7 @@ class MutantTest {
     private static Catch hunt(MutantCatalog.Mutant mutant) {
         AtomicReference<Catch> found = new AtomicReference<>(new Catch(Long.MAX_VALUE, null));
         IntStream.range(0, KINDS.size() * SEEDS)
-                .mapToLong(i -> KINDS.get(i % KINDS.size()) + i / KINDS.size() + 1)
+                .mapToLong(i -> KINDS.get(i % KINDS.size()).seed(i / KINDS.size() + 1))
                 .parallel()
                 .filter(seed -> found.get().violation == null)
                 .mapToObj(PlanGenerator::of)

@@ -45,7 +45,8 @@ public enum SeedKind {
         return this == BULK ? 6 : 1;
     }
 
-    private boolean usesCarts() {
+    /** Whether the clients write keys that keep siblings, with the plans of another kind. */
+    public boolean usesCarts() {
         return this == CARTS
                 || this == EARLY_CARTS
                 || this == TIGHT_CARTS
