@@ -7,10 +7,8 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
 
@@ -74,7 +72,7 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.ringChanges().setDrainMillis(drainMillis);
                     node.ringChanges().setFileSource(fileSource);
                     node.onFileDifference(NodeLifecycle::logFileDifference);
-                    node.failureDetector().onSecondProcess(this::logSecondProcess);
+                    node.gossip().secondProcessAdvisor().onAdvice(advice -> LOG.warn("{}", advice));
                     node.onSetAside(notice -> LOG.warn("{}", notice));
                     node.problemMonitor()
                             .listen(
@@ -91,10 +89,6 @@ public class NodeLifecycle implements SmartLifecycle {
     private void follow(ClusterConfig.Member moved) {
         LOG.info("{} has moved to {}.", moved.id(), moved.address());
         transport.move(moved);
-    }
-
-    private void logSecondProcess(NodeId peer) {
-        LOG.warn("{}", NodeEventLog.runsTwice(node.ring().members().config().member(peer)));
     }
 
     private static void logFileDifference(String difference) {

@@ -9,13 +9,11 @@ import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
-import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.SetAsideStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
@@ -44,7 +42,6 @@ public final class NodeEventLog {
      */
     private static final int MAX_EVENTS = 200;
 
-    private final Ring ring;
     private final WalStore store;
     private final HintManager hintManager;
     private final CatchUpManager catchUp;
@@ -75,7 +72,6 @@ public final class NodeEventLog {
     private Consumer<String> fileListener = _ -> {};
 
     NodeEventLog(
-            Ring ring,
             WalStore store,
             HintManager hintManager,
             CatchUpManager catchUp,
@@ -85,7 +81,6 @@ public final class NodeEventLog {
             RingChangeCoordinator ringChanges,
             NodeProblemMonitor problemMonitor,
             NodeEnvironment environment) {
-        this.ring = ring;
         this.store = store;
         this.hintManager = hintManager;
         this.catchUp = catchUp;
@@ -122,8 +117,6 @@ public final class NodeEventLog {
             add("blank", "Began with an empty folder, and has not caught up yet.");
         }
         failureDetector.onChange(this::peerChanged);
-        failureDetector.onSecondProcess(
-                peer -> add("peer_twice", runsTwice(ring.members().config().member(peer))));
         hintManager.onLoss(this::hintLost);
         problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
         timer = environment.scheduler().every(PERIOD_MILLIS, this::poll);
@@ -137,14 +130,8 @@ public final class NodeEventLog {
         return catchUp.mayAnswer() == ReadEligibility.YES;
     }
 
-    /** Returns the advice for an operator if two processes run as one member. */
-    public static String runsTwice(ClusterConfig.Member member) {
-        return "Two processes run as "
-                + member.id()
-                + ". The cluster uses the one at "
-                + member.address()
-                + ", so stop the other: a machine that was replaced, or a copy of the data folder."
-                + " It can join with an empty folder and an id of its own.";
+    void addSecondProcess(String advice) {
+        add("peer_twice", advice);
     }
 
     private void peerChanged(NodeId peer, Liveness liveness) {

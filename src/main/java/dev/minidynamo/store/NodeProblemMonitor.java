@@ -56,8 +56,6 @@ public final class NodeProblemMonitor {
     /** The failures at the check before the last one, by subject. */
     private Map<String, Failure> earlier = new LinkedHashMap<>();
 
-    private volatile boolean bypassed;
-
     /**
      * @param progress a number that changes whenever the work advances
      * @param sinceMillis the time since which the failure has been seen without progress
@@ -100,11 +98,6 @@ public final class NodeProblemMonitor {
         return failures.values().stream().filter(Failure::lasts).map(Failure::problem).toList();
     }
 
-    /** Whether the problem {@link NodeProblem#ADDRESS} lasts. Any thread may call it. */
-    public boolean isBypassed() {
-        return bypassed;
-    }
-
     /** Looks at all parts; called about once a second. */
     void check(StoreStatus storage, HintStatus hints, AntiEntropyStatus repair) {
         earlier = failures;
@@ -114,9 +107,6 @@ public final class NodeProblemMonitor {
         checkCatchUp(repair);
         checkPeers(hints);
         checkHintLimits(hints);
-        bypassed =
-                problems().stream()
-                        .anyMatch(problem -> problem.subject().equals(NodeProblem.ADDRESS));
         notifyOfNew(earlier, failures, endListeners);
         notifyOfNew(failures, earlier, beginListeners);
     }

@@ -8,8 +8,8 @@ import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.membership.SecondProcessAdvisor;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
 
@@ -193,7 +193,9 @@ public final class StatusCommand extends AbstractRingCommand {
         return reports.stream()
                 .flatMap(report -> report.peers().peers().stream())
                 .filter(peer -> peer.runsTwice() && members.containsKey(peer.id()))
-                .map(peer -> NodeEventLog.runsTwice(Objects.requireNonNull(members.get(peer.id()))))
+                .map(peer ->
+                        SecondProcessAdvisor.stopTheOther(
+                                Objects.requireNonNull(members.get(peer.id()))))
                 .distinct()
                 .toList();
     }

@@ -118,7 +118,13 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
         Membership saved = NodeDataFolders.ring(settings.dataOf(id));
         if (saved != null) {
             ClusterConfig cluster =
-                    file == null ? updatedByMembers(saved.config(), settings, tls) : file;
+                    file == null
+                            ? keepingOwnAddress(
+                                    id,
+                                    saved,
+                                    updatedByMembers(saved.config(), settings, tls),
+                                    reachedAt(settings, environment))
+                            : file;
             return new StartupMembership(
                     cluster,
                     file == null ? Source.MEMBERS : Source.FILE,
@@ -169,6 +175,20 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
                         .map(node -> HostPort.parse(node.address()).port())
                         .toList();
         return seeds.stream().anyMatch(seed -> ports.contains(seed.port()) && seed.loopback());
+    }
+
+    /**
+     * Returns {@code updated} with the node's saved address if the node is started at that address.
+     * If the members have another one for it, this machine was replaced, and must not take the
+     * address of the new machine for its own.
+     */
+    static ClusterConfig keepingOwnAddress(
+            NodeId id, Membership saved, ClusterConfig updated, @Nullable HostPort given) {
+        if (given == null || !saved.contains(id) || !isAt(saved.config().member(id), given)) {
+            return updated;
+        }
+        Membership kept = Membership.of(updated).withAddressOf(saved.config().member(id));
+        return kept == null ? updated : kept.config();
     }
 
     /**

@@ -42,17 +42,15 @@ final class DuplicateNodeDetector {
      * is detected.
      *
      * @param process the name of the process that sent the message, or empty
-     * @return whether a second process is detected now, and was not before
      */
-    boolean observe(
+    void observe(
             String process, RecordCountWatermark before, RecordCountWatermark now, long nowNanos) {
         boolean isBack = isBack(process);
         if (!isBack && (now.equals(RecordCountWatermark.NONE) || now.covers(before))) {
-            return false;
+            return;
         }
         changes = isRecent(nowNanos) ? changes + 1 : 1;
         changedNanos = nowNanos;
-        return changes == MIN_CHANGES;
     }
 
     private boolean isBack(String process) {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Decides which peers are alive, and estimates the time from the clocks of the majority.
@@ -65,7 +64,6 @@ public class FailureDetector {
     private final PeerState selfState;
     private final PeerState nonMemberState;
     private final List<BiConsumer<NodeId, Liveness>> listeners = new ArrayList<>();
-    private final List<Consumer<NodeId>> secondProcessListeners = new ArrayList<>();
 
     private Scheduler.Timer timer = () -> {};
     private boolean running;
@@ -165,14 +163,14 @@ public class FailureDetector {
      */
     public void observe(BatchHeader header, String process) {
         PeerState peer = peers.get(header.sender());
-        if (peer != null && peer.observe(header, process, clock.monotonicNanos())) {
-            secondProcessListeners.forEach(listener -> listener.accept(peer.id));
+        if (peer != null) {
+            peer.observe(header, process, clock.monotonicNanos());
         }
     }
 
-    /** Calls {@code listener} when a second process that runs as one of the peers is detected. */
-    public void onSecondProcess(Consumer<NodeId> listener) {
-        secondProcessListeners.add(listener);
+    /** Whether two processes have recently sent messages under the name of a node. */
+    public boolean runsTwice(NodeId node) {
+        return peer(node).runsTwice(clock.monotonicNanos());
     }
 
     /** Calls {@code listener} on every change of a peer's liveness, on the event loop. */

@@ -73,11 +73,10 @@ public final class PeerState {
      * Records the header of a message, unless the header of a later message has already arrived.
      *
      * @param process the name of the process that sent the message, or empty
-     * @return whether a second process that runs as this peer has just been detected
      */
-    boolean observe(BatchHeader header, String process, long nowNanos) {
+    void observe(BatchHeader header, String process, long nowNanos) {
         if (header.timestamp() < markTimestamp) {
-            return false;
+            return;
         }
         // Messages with the same timestamp may arrive in the wrong order. Then the data seems to
         // shrink although there is no second process.
@@ -92,7 +91,11 @@ public final class PeerState {
             possibleDataLosses++;
         }
         watermark = mayAnswer ? header.watermark() : watermark;
-        return duplicateDetector.observe(process, before, header.watermark(), nowNanos);
+        duplicateDetector.observe(process, before, header.watermark(), nowNanos);
+    }
+
+    boolean runsTwice(long nowNanos) {
+        return duplicateDetector.isDetected(nowNanos);
     }
 
     /** Returns the fingerprint of the peer's ring at its last message; 0 before the first. */
@@ -242,6 +245,6 @@ public final class PeerState {
                 blank,
                 timesDown,
                 lastFailure,
-                duplicateDetector.isDetected(nowNanos));
+                runsTwice(nowNanos));
     }
 }

@@ -1,64 +1,90 @@
 package dev.minidynamo.store.membership;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ring.Ring;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Compares the addresses in the rings of peers with those of this node. Addresses are no part of a
- * ring's fingerprint, and change when a machine is replaced.
+ * Collects what peers say about addresses, and applies {@link AddressRule} to it.
  *
- * <ul>
- *   <li>A member that this node cannot reach is believed about its own address, unless the
- *       operator's {@code nodes.json} gives it one.
- *   <li>This node is <i>bypassed</i> if all peers that answer have another address for it, and send
- *       it no heartbeats. It is then a machine that was replaced, or one that they do not know yet.
- * </ul>
+ * <p>Addresses are no part of a ring's fingerprint. Each node keeps in its ring the addresses that
+ * it uses itself. So the ring that a peer sends has the peer's claim of its own address, and shows
+ * where the peer looks for each other member.
+ *
+ * <p>This process is <i>bypassed</i> if its peers look for this node at another address. It is then
+ * a machine that was replaced, or one that they do not know yet, and serves no keys.
  */
 public final class MemberAddresses {
 
-    /** Several heartbeats, in which a member that has restarted at its old address answers. */
-    private static final long PATIENCE_MILLIS = 3_000;
+    /** A tick takes a second, so these are several heartbeats. */
+    private static final int PATIENCE_TICKS = 3;
+
+    /** Where a peer sends its requests for this node. */
+    private enum Destination {
+        UNKNOWN,
+        THIS_PROCESS,
+        ELSEWHERE
+    }
+
+    /** What this node has heard from one peer. */
+    private static final class Peer {
+
+        /** The members in the last ring that the peer has sent. */
+        List<Member> members = List.of();
+
+        /** The address that the peer has most recently named for itself. */
+        @Nullable Member claim;
+
+        Destination destination = Destination.UNKNOWN;
+        boolean hasSentHeartbeat;
+
+        /** The ticks since the peer's last heartbeat. */
+        int silentTicks;
+
+        /** The consecutive ticks at which the peer was up, but had sent no heartbeat. */
+        int onlyAnsweringTicks;
+
+        /** The consecutive ticks at which the peer was down, but had sent a heartbeat. */
+        int onlyCallingTicks;
+
+        boolean sendsHeartbeats() {
+            return hasSentHeartbeat && silentTicks < PATIENCE_TICKS;
+        }
+
+        @Nullable Member entryOf(NodeId member) {
+            return members.stream().filter(m -> m.id().equals(member)).findFirst().orElse(null);
+        }
+    }
 
     private final NodeId self;
     private final Ring ring;
     private final ClusterConfig file;
     private final FailureDetector failureDetector;
-    private final Scheduler scheduler;
-    private final BiConsumer<Member, Runnable> save;
-
-    /** The addresses that peers have for this node, if these differ from its own. */
-    private final Map<NodeId, String> otherAddresses = new TreeMap<>();
+    private final Map<NodeId, Peer> peers = new TreeMap<>();
 
     private NodesFileDifference.Source source = NodesFileDifference.Source.FILE;
     private Consumer<Member> moveListener = _ -> {};
+    private volatile boolean bypassed;
 
-    /**
-     * @param save puts a member's new address into the ring, and then runs its second argument
-     */
-    MemberAddresses(
-            NodeId self,
-            Ring ring,
-            ClusterConfig file,
-            FailureDetector failureDetector,
-            Scheduler scheduler,
-            BiConsumer<Member, Runnable> save) {
+    MemberAddresses(NodeId self, Ring ring, ClusterConfig file, FailureDetector failureDetector) {
         this.self = self;
         this.ring = ring;
         this.file = file;
         this.failureDetector = failureDetector;
-        this.scheduler = scheduler;
-        this.save = save;
     }
 
     /** Calls {@code listener} with each member whose address has changed. */
@@ -67,56 +93,227 @@ public final class MemberAddresses {
         moveListener = listener;
     }
 
-    /** Records that a peer reaches this node, whatever address it uses. */
-    public void onHeartbeat(NodeId peer) {
-        otherAddresses.remove(peer);
+    private Peer peer(NodeId id) {
+        return peers.computeIfAbsent(id, _ -> new Peer());
     }
 
-    /** Compares the ring that a peer has sent. */
-    void observe(NodeId peer, Membership theirs) {
-        if (Ring.fingerprintOf(theirs) != ring.fingerprint()
-                || !ring.contains(peer)
-                || !ring.contains(self)) {
+    // ---- what the peers say
+
+    /** Records that a peer reaches this process, whatever address it uses. */
+    public void onHeartbeat(NodeId from) {
+        Peer peer = peer(from);
+        peer.hasSentHeartbeat = true;
+        peer.silentTicks = 0;
+        peer.destination = Destination.THIS_PROCESS;
+        if (bypassed) {
+            updateBypassed();
+        }
+    }
+
+    /** Records the addresses in a ring that a peer has sent, whichever version it is. */
+    void observe(NodeId from, Membership theirs) {
+        if (!theirs.config().cluster().equals(ring.members().config().cluster())) {
             return;
         }
-        String ofThisNode = theirs.config().member(self).address();
-        otherAddresses.compute(peer, (_, _) -> ofThisNode.equals(ownAddress()) ? null : ofThisNode);
-        Member claimed = theirs.config().member(peer);
-        boolean listed = source != NodesFileDifference.Source.MEMBERS && file.ids().contains(peer);
-        if (!listed && !claimed.address().equals(addressOf(peer))) {
-            scheduler.after(PATIENCE_MILLIS, () -> moveIfSilent(claimed));
+        Peer peer = peer(from);
+        peer.members = theirs.config().nodes();
+        Member claim = peer.entryOf(from);
+        // Of two machines that run as the peer, the one in use must not hide the other's claim.
+        if (claim != null && !(failureDetector.runsTwice(from) && isInUse(claim))) {
+            peer.claim = claim;
+        }
+        Member thisNode = peer.entryOf(self);
+        if (thisNode == null || !ring.contains(self)) {
+            peer.destination = Destination.UNKNOWN;
+        } else if (thisNode.address().equals(addressOf(self)) || peer.sendsHeartbeats()) {
+            peer.destination = Destination.THIS_PROCESS;
+        } else {
+            peer.destination = Destination.ELSEWHERE;
+        }
+        updateBypassed();
+    }
+
+    /** Counts a second in which heartbeats may have arrived, and forgets former members. */
+    void tick() {
+        List<NodeId> members = ring.peersOf(self);
+        peers.keySet().retainAll(members);
+        for (NodeId id : members) {
+            Peer peer = peer(id);
+            Liveness liveness = failureDetector.liveness(id);
+            boolean calls = peer.hasSentHeartbeat && peer.silentTicks == 0;
+            peer.silentTicks++;
+            peer.onlyAnsweringTicks =
+                    liveness == Liveness.UP && !calls ? peer.onlyAnsweringTicks + 1 : 0;
+            peer.onlyCallingTicks =
+                    liveness == Liveness.DOWN && calls ? peer.onlyCallingTicks + 1 : 0;
+        }
+        updateBypassed();
+    }
+
+    /**
+     * Returns the peers with which this node has to exchange rings now. A peer that answers but
+     * sends no heartbeats may look for this node elsewhere: it needs this node's claim, and this
+     * node needs to know. A senior is asked for as long as its word could change an address.
+     */
+    Set<NodeId> peersToAsk() {
+        Set<NodeId> asked = new TreeSet<>();
+        for (NodeId id : ring.contains(self) ? ring.peersOf(self) : List.<NodeId>of()) {
+            if (peer(id).onlyAnsweringTicks >= PATIENCE_TICKS) {
+                asked.add(id);
+            }
+            NodeId senior = otherClaimOf(id) == null || isListed(id) ? null : seniorFor(id);
+            if (senior != null) {
+                asked.add(senior);
+            }
+        }
+        return asked;
+    }
+
+    // ---- the addresses of the other members
+
+    /**
+     * Returns a ring with the addresses that this node uses. Only for a member that is new to this
+     * node does the address in {@code next} count, because the node that made the ring may have had
+     * outdated ones.
+     */
+    Membership withAddressesInUse(Membership next) {
+        List<Member> known =
+                ring.members().config().nodes().stream()
+                        .filter(member -> next.contains(member.id()))
+                        .toList();
+        Membership updated = next.withAddressesOf(known);
+        return file.ids().contains(self) ? moved(updated, file.member(self)) : updated;
+    }
+
+    /** Returns the current ring with the addresses that {@link AddressRule} chooses. */
+    Membership withChosenAddresses() {
+        Membership chosen = ring.members();
+        for (NodeId id : ring.peersOf(self)) {
+            Member claim = otherClaimOf(id);
+            if (claim != null && AddressRule.choose(factsOf(claim)).equals(claim.address())) {
+                chosen = moved(chosen, claim);
+            }
+        }
+        return chosen;
+    }
+
+    /** Leaves the ring as it is if another member has the address. */
+    private static Membership moved(Membership members, Member member) {
+        Membership next = members.withAddressOf(member);
+        return next == null ? members : next;
+    }
+
+    private AddressRule.Facts factsOf(Member claim) {
+        NodeId id = claim.id();
+        NodeId senior = seniorFor(id);
+        Member ofSenior = senior == null ? null : peer(senior).entryOf(id);
+        return new AddressRule.Facts(
+                addressOf(id),
+                isListed(id),
+                claim.address(),
+                ofSenior == null ? null : ofSenior.address(),
+                peer(id).onlyCallingTicks >= PATIENCE_TICKS);
+    }
+
+    /** Returns the newest claim of a member, unless it has none or claims the address in use. */
+    private @Nullable Member otherClaimOf(NodeId id) {
+        Member claim = peer(id).claim;
+        return claim == null || isInUse(claim) ? null : claim;
+    }
+
+    private boolean isInUse(Member member) {
+        return ring.contains(member.id()) && member.address().equals(addressOf(member.id()));
+    }
+
+    private boolean isListed(NodeId id) {
+        return source != NodesFileDifference.Source.MEMBERS
+                && file.ids().contains(id)
+                && isInUse(file.member(id));
+    }
+
+    private @Nullable NodeId seniorFor(NodeId member) {
+        for (NodeId id : ring.nodes()) {
+            if (id.equals(self)) {
+                break;
+            }
+            if (!id.equals(member) && failureDetector.isUp(id)) {
+                return id;
+            }
+        }
+        return null;
+    }
+
+    /** Tells the listener of the peers whose address differs from that in the previous ring. */
+    void notifyOfMoves(Membership before) {
+        for (NodeId id : ring.peersOf(self)) {
+            if (before.contains(id)
+                    && !before.config().member(id).address().equals(addressOf(id))) {
+                moveListener.accept(ring.members().config().member(id));
+            }
         }
     }
 
-    private void moveIfSilent(Member claimed) {
-        NodeId id = claimed.id();
-        if (ring.contains(id)
-                && !failureDetector.isUp(id)
-                && !claimed.address().equals(addressOf(id))) {
-            save.accept(claimed, () -> moveListener.accept(claimed));
-        }
-    }
-
-    private String addressOf(NodeId member) {
+    String addressOf(NodeId member) {
         return ring.members().config().member(member).address();
     }
 
-    private String ownAddress() {
-        return file.ids().contains(self) ? file.member(self).address() : addressOf(self);
+    /** Returns the peers that are up and look for a member elsewhere, with their address for it. */
+    Map<NodeId, String> otherAddressesOf(NodeId member) {
+        Map<NodeId, String> others = new TreeMap<>();
+        for (NodeId id : ring.peersOf(self)) {
+            Member theirs = id.equals(member) ? null : peer(id).entryOf(member);
+            if (theirs != null
+                    && failureDetector.isUp(id)
+                    && !theirs.address().equals(addressOf(member))) {
+                others.put(id, theirs.address());
+            }
+        }
+        return others;
     }
 
-    /** Returns what the operator has to do if this node is bypassed; otherwise an empty text. */
+    // ---- the address of this node
+
+    /** Whether this process is bypassed. Any thread may call it. */
+    public boolean isBypassed() {
+        return bypassed;
+    }
+
+    private void updateBypassed() {
+        bypassed = usedInstead() != null;
+    }
+
+    /**
+     * Returns the address that the peers use for this node if this process is bypassed, or else
+     * null. The word of a peer that has gone down still counts against this process, so that a
+     * replaced machine does not serve keys again when it is cut off.
+     */
+    private @Nullable String usedInstead() {
+        List<String> elsewhere = new ArrayList<>();
+        for (NodeId id : ring.contains(self) ? ring.peersOf(self) : List.<NodeId>of()) {
+            Peer peer = peer(id);
+            if (peer.destination == Destination.THIS_PROCESS && failureDetector.isUp(id)) {
+                return null;
+            }
+            Member thisNode = peer.entryOf(self);
+            if (peer.destination == Destination.ELSEWHERE && thisNode != null) {
+                elsewhere.add(thisNode.address());
+            }
+        }
+        return elsewhere.isEmpty() ? null : elsewhere.getFirst();
+    }
+
+    /** Returns what the operator has to do if this process is bypassed; otherwise an empty text. */
     public String bypassProblem() {
-        List<NodeId> up = ring.peersOf(self).stream().filter(failureDetector::isUp).toList();
-        if (up.isEmpty() || !ring.contains(self) || !otherAddresses.keySet().containsAll(up)) {
+        String usedInstead = usedInstead();
+        if (usedInstead == null) {
             return "";
         }
         return "The other members look for "
                 + self
                 + " at "
-                + otherAddresses.get(up.getFirst())
+                + usedInstead
                 + ", so this process at "
-                + ownAddress()
+                + addressOf(self)
                 + " serves no keys. If that machine has replaced this one, stop this process."
                 + " Otherwise, write this address into their nodes.json, and restart them.";
     }

@@ -158,6 +158,7 @@ public final class RingChangeCoordinator {
     private void tick() {
         voter.trackLeaving();
         gossip.agree();
+        gossip.checkAddresses();
         Membership current = members();
         Membership next = automaticChange(current);
         if (next != null && mayLead(next)) {

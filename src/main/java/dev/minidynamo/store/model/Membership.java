@@ -83,14 +83,20 @@ public record Membership(
      * removed while this node was down, which this node will learn from the others.
      */
     public Membership updatedBy(ClusterConfig file) {
-        List<ClusterConfig.Member> displaced = displacedBy(file);
+        return withAddressesOf(file.nodes());
+    }
+
+    /** Like {@link #updatedBy}, for any list of nodes whose addresses are distinct. */
+    public Membership withAddressesOf(List<ClusterConfig.Member> known) {
         List<ClusterConfig.Member> nodes = new ArrayList<>();
         for (ClusterConfig.Member member : config.nodes()) {
-            if (file.ids().contains(member.id())) {
-                nodes.add(member.at(file.member(member.id())));
-            } else {
-                nodes.add(displaced.contains(member) ? member.unreachable() : member);
-            }
+            boolean taken = known.stream().anyMatch(member::sharesAddressWith);
+            nodes.add(
+                    known.stream()
+                            .filter(node -> node.id().equals(member.id()))
+                            .findFirst()
+                            .map(member::at)
+                            .orElse(taken ? member.unreachable() : member));
         }
         return new Membership(epoch, config.withNodes(nodes), leaving, ofFiles);
     }

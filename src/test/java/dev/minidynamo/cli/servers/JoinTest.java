@@ -7,6 +7,8 @@ import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,5 +168,30 @@ class JoinTest extends CommandLineFixture {
 
         assertThat(StartupMembership.hasLocalPortOf(usual, List.of(HostPort.parse(seed))))
                 .isEqualTo(begins);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:9004,127.0.0.1:9004",
+        "127.0.0.1:9014,127.0.0.1:9014",
+        ",127.0.0.1:9014"
+    })
+    void aReplacedMachineDoesNotTakeTheAddressOfTheNewOne(String given, String own) {
+        NodeId n4 = new NodeId("n4");
+        Membership saved = Membership.of(onlyMember(n4, "127.0.0.1:9004"));
+
+        ClusterConfig cluster =
+                StartupMembership.keepingOwnAddress(
+                        n4,
+                        saved,
+                        onlyMember(n4, "127.0.0.1:9014"),
+                        given == null ? null : HostPort.parse(given));
+
+        assertThat(cluster.member(n4).address()).isEqualTo(own);
+    }
+
+    private static ClusterConfig onlyMember(NodeId id, String address) {
+        return new ClusterConfig(
+                "demo", List.of(new ClusterConfig.Member(id, address, "", null)), 8, 1, 1, 1);
     }
 }

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.ArrayList;
 import java.util.List;
 
 @DisplayName("The failure detector (P8, P12)")
@@ -72,40 +71,36 @@ class FailureDetectorTest {
     @ValueSource(ints = {7, 8})
     void aSecondProcessThatRunsAsAPeerIsDetected(int incarnationOfCopy) {
         HeartbeatFixture net = new HeartbeatFixture(1, 2);
-        List<NodeId> twice = new ArrayList<>();
         net.startAll();
-        net.node(1).failureDetector.onSecondProcess(twice::add);
         tells(net, 10, 7, 100);
         tells(net, 11, incarnationOfCopy, 90); // a backup was restored
         for (int i = 0; i < 5; i++) {
             tells(net, 12 + i, incarnationOfCopy, 91 + i);
             tells(net, 12 + i, incarnationOfCopy, 90 + i); // overtaken by the one before
         }
-        assertThat(twice).isEmpty();
+        assertThat(net.node(1).failureDetector.runsTwice(net.node(2).id)).isFalse();
         for (int i = 0; i < 5; i++) {
             tells(net, 20 + 2 * i, 7, 101 + i); // the first process still runs
             tells(net, 21 + 2 * i, incarnationOfCopy, 96 + i);
         }
-        assertThat(twice).containsExactly(net.node(2).id);
+        assertThat(net.node(1).failureDetector.runsTwice(net.node(2).id)).isTrue();
         assertThat(net.node(1).failureDetector.status().peers().getFirst().runsTwice()).isTrue();
     }
 
     @Test
     void twoProcessesWithEqualDataAreToldApartByTheirNames() {
         HeartbeatFixture net = new HeartbeatFixture(1, 2);
-        List<NodeId> twice = new ArrayList<>();
         net.startAll();
-        net.node(1).failureDetector.onSecondProcess(twice::add);
         RecordCountWatermark same = new RecordCountWatermark(7, 100);
         BatchHeader header = new BatchHeader(net.node(2).id, 1, 10, 1, same);
         for (String process : List.of("a", "b", "a", "b", "c", "d", "d")) {
             net.node(1).failureDetector.observe(header, process); // restarts, one message overtaken
         }
-        assertThat(twice).isEmpty();
+        assertThat(net.node(1).failureDetector.runsTwice(net.node(2).id)).isFalse();
         for (String process : List.of("e", "d", "e", "d")) {
             net.node(1).failureDetector.observe(header, process);
         }
-        assertThat(twice).containsExactly(net.node(2).id);
+        assertThat(net.node(1).failureDetector.runsTwice(net.node(2).id)).isTrue();
     }
 
     @Test

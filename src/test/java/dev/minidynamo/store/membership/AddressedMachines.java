@@ -1,0 +1,249 @@
+package dev.minidynamo.store.membership;
+
+import static dev.minidynamo.simulation.story.StoryTerms.days;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.PendingAnswer;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.membership.NodesFileDifference.Source;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Simulated machines that find each other by their addresses, so that two can run as one member.
+ * The other simulations send each request to the only machine of its member.
+ */
+final class AddressedMachines {
+
+    private static final int COUNT = 6;
+
+    private final List<Machine> machines = new ArrayList<>();
+    private final SimCluster cluster;
+
+    AddressedMachines() {
+        SimClusterSpec spec =
+                new SimClusterSpec(
+                        COUNT,
+                        /* spares= */ 0,
+                        /* n= */ 2,
+                        /* r= */ 1,
+                        /* w= */ 2,
+                        SimClusterSpec.Traffic.MIXED,
+                        /* keys= */ 0,
+                        /* activeMillis= */ 0,
+                        new SimNetwork.Rates(0, 0, 0, 100, 300),
+                        SimClusterSpec.Comparison.SELDOM,
+                        SyncMode.ALWAYS,
+                        SimClusterSpec.DEFAULT_VNODES,
+                        /* patient= */ false);
+        cluster =
+                new SimCluster(
+                        new SimulationPlan(1, spec, List.of()),
+                        (given, ports) ->
+                                machines.get(SimClusterSpec.index(given.self()))
+                                        .assembly(given, ports));
+        cluster.setListener(
+                new SimClusterListener() {
+                    @Override
+                    public void opened(SimNode host, Node node) {
+                        machines.get(host.index).connect(node);
+                    }
+                });
+    }
+
+    /** Returns another machine, with an address of its own, on which this member can start. */
+    Machine machineOf(String member) {
+        Machine machine = new Machine(new NodeId(member), cluster.nodes.get(machines.size()));
+        machines.add(machine);
+        return machine;
+    }
+
+    void waitFor(long millis) {
+        cluster.loop.runFor(millis);
+    }
+
+    boolean happens(BooleanSupplier condition, long limitMillis) {
+        return cluster.loop.runUntil(condition, limitMillis);
+    }
+
+    void waitUntil(BooleanSupplier condition, long limitMillis) {
+        assertThat(happens(condition, limitMillis))
+                .as("the condition holds within %d ms", limitMillis)
+                .isTrue();
+    }
+
+    final class Machine {
+
+        final Member member;
+        final SimNode host;
+
+        /** What the running process has advised about members that run twice. */
+        final List<String> advice = new ArrayList<>();
+
+        /** Where the running process sends its requests, which it learns as a real one does. */
+        private final Map<NodeId, String> connections = new HashMap<>();
+
+        private ClusterConfig file;
+        private Source source;
+        private int starts;
+        private boolean sharesRings = true;
+        private Machine receiver = this;
+
+        private Machine(NodeId id, SimNode host) {
+            this.host = host;
+            this.member = new Member(id, SimClusterSpec.member(host.index).address(), "", null);
+        }
+
+        String address() {
+            return member.address();
+        }
+
+        Node node() {
+            return host.node();
+        }
+
+        /** Starts or restarts the node with a {@code nodes.json} that lists these machines. */
+        void startWithFile(Machine... listed) {
+            List<Member> members = Stream.of(listed).map(machine -> machine.member).toList();
+            file = cluster.spec.config().withNodes(members);
+            source = Source.FILE;
+            restart();
+        }
+
+        /** Starts the node without a file, and adds it to the ring of another one. */
+        void join(Machine seed) {
+            file = seed.node().ring().members().config();
+            source = Source.MEMBERS;
+            restart();
+            Membership next = seed.node().ring().members().with(member);
+            String objection = seed.ask((node, done) -> node.ringChanges().change(next, done));
+            assertThat(objection).isEmpty();
+            waitFor(seconds(8));
+        }
+
+        /** A node that has joined starts with its saved ring, as it does if no seed answers. */
+        void restart() {
+            if (source == Source.MEMBERS && host.last() != null) {
+                file = host.last().ring().members().config();
+            }
+            stop();
+            host.boot();
+            waitUntil(() -> node() != null, seconds(5));
+        }
+
+        void stop() {
+            host.endFor(SimNode.End.KILL, days(1_000));
+        }
+
+        /** Passes the requests for this machine's address on to another machine. */
+        void forwardTo(Machine other) {
+            receiver = other;
+        }
+
+        /** Imitates an earlier release, which does not repeat its claim of an address. */
+        void stopSharingRings() {
+            sharesRings = false;
+        }
+
+        <T> T ask(BiConsumer<Node, PendingAnswer<T>> request) {
+            PendingAnswer<T> answer = new PendingAnswer<>();
+            cluster.loop.at(
+                    cluster.loop.nowNanos(), host.process(), () -> request.accept(node(), answer));
+            waitUntil(answer::hasArrived, seconds(10));
+            return answer.answer();
+        }
+
+        /** Whether the node sends its requests for a member to this machine, and shows that. */
+        boolean uses(Machine other) {
+            NodeId id = other.member.id();
+            return other.address().equals(connections.get(id))
+                    && node().ring().members().config().member(id).equals(other.member);
+        }
+
+        boolean servesKeys() {
+            return !node().gossip().addresses().isBypassed();
+        }
+
+        private NodeAssembly assembly(NodeOptions given, NodeEnvironment ports) {
+            StoreOptions store = StoreOptions.defaults("sim", member.id());
+            NodeOptions options =
+                    new NodeOptions(
+                            member.id(),
+                            file,
+                            store.withLog(given.store().log()),
+                            given.hints(),
+                            given.antiEntropy(),
+                            given.coordinator());
+            return SimNodeFactory.PRODUCTION.assembly(options, ports.withRemote(transport(ports)));
+        }
+
+        private Transport transport(NodeEnvironment ports) {
+            return (to, request, priority, timeout, onReply) -> {
+                Machine target =
+                        machines.stream()
+                                .filter(machine -> machine.address().equals(connections.get(to)))
+                                .findFirst()
+                                .orElse(null);
+                if (target == null || (!sharesRings && request instanceof Request.ShareRing)) {
+                    Reply failed = new Reply.Failed(Reply.Failure.NOT_SENT, "");
+                    ports.scheduler().execute(() -> onReply.accept(failed));
+                } else {
+                    introduceTo(target.receiver.node());
+                    ports.remote()
+                            .send(target.receiver.host.id, request, priority, timeout, onReply);
+                }
+            };
+        }
+
+        /** Real requests name their process in an HTTP header, which simulated ones lack. */
+        private void introduceTo(Node peer) {
+            if (peer != null && node() != null) {
+                peer.failureDetector().observe(node().header(), address() + "/" + starts);
+            }
+        }
+
+        private void connect(Node node) {
+            starts++;
+            advice.clear();
+            connections.clear();
+            connectToNewMembers(node.ring().members());
+            node.gossip().onChange(this::connectToNewMembers);
+            node.gossip()
+                    .addresses()
+                    .onMove(source, moved -> connections.put(moved.id(), moved.address()));
+            node.gossip().secondProcessAdvisor().onAdvice(advice::add);
+        }
+
+        private void connectToNewMembers(Membership members) {
+            connections.keySet().retainAll(members.config().ids());
+            members.config().nodes().forEach(m -> connections.putIfAbsent(m.id(), m.address()));
+        }
+    }
+}
