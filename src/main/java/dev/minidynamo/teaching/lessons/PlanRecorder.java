@@ -27,6 +27,7 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.SimWaitingClient;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
@@ -195,6 +196,11 @@ public final class PlanRecorder implements SimClients.Invoker {
                 recorder.addSentence(
                         "A client lists keys through " + SimClusterSpec.id(listing.node()) + ".");
                 new SimBulkClient(cluster).list(listing, (_, _) -> _ -> {});
+            }
+            case PlanStep.Waiting waiting -> {
+                NodeId node = SimClusterSpec.id(waiting.read().node());
+                recorder.addSentence("A client waits for changes at " + node + ".");
+                new SimWaitingClient(cluster, waiting, new SimWaitingClient.Observer() {}).start();
             }
             case PlanStep.Fault fault -> {
                 chapter = describe(fault);

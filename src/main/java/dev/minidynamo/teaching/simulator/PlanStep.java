@@ -12,6 +12,11 @@ public sealed interface PlanStep {
 
     long atMillis();
 
+    /** A step whose answer a client can wait for: a get, or the first page of a list. */
+    sealed interface Followable extends PlanStep {
+        int node();
+    }
+
     enum Verb {
         PUT,
         GET,
@@ -37,7 +42,7 @@ public sealed interface PlanStep {
             int valueBytes,
             long ttlMillis,
             int after)
-            implements PlanStep {
+            implements Followable {
 
         /**
          * The lowest id of the requests that must succeed, because the nodes that they need are
@@ -108,7 +113,20 @@ public sealed interface PlanStep {
             int quorum,
             boolean withValues,
             boolean complete)
-            implements PlanStep {}
+            implements Followable {}
+
+    /**
+     * A client follows the answer of a read until the end of the plan.
+     *
+     * @param waitMillis the longest time for which the node holds each of its requests
+     */
+    record Waiting(Followable read, long waitMillis) implements PlanStep {
+
+        @Override
+        public long atMillis() {
+            return read.atMillis();
+        }
+    }
 
     record Fault(long atMillis, FaultKind kind, int node, int other, long millis, long amount)
             implements PlanStep {}

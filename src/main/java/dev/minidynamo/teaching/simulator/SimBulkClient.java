@@ -155,17 +155,11 @@ public final class SimBulkClient {
     }
 
     private void list(PlanStep.Listing listing, @Nullable Key after, PageObserver observer) {
-        Request.ListKeys request =
-                new Request.ListKeys(rangeOf(listing), listing.reverse(), listing.limit())
-                        .following(after);
+        Request.ListKeys request = firstPage(listing).following(after);
         call(
                 listing.node(),
                 node -> {
-                    ClusterConfig config = node.ring().members().config();
-                    int r = listing.quorum() > 0 ? listing.quorum() : config.r();
-                    OperationOptions options =
-                            options(Math.min(r, config.n()), listing.strict())
-                                    .withComplete(listing.complete());
+                    OperationOptions options = options(listing, node.ring().members().config());
                     Consumer<ListOutcome> receiver = observer.requested(after, options);
                     Consumer<ListOutcome> done =
                             outcome -> {
@@ -179,6 +173,10 @@ public final class SimBulkClient {
                 });
     }
 
+    static Request.ListKeys firstPage(PlanStep.Listing listing) {
+        return new Request.ListKeys(rangeOf(listing), listing.reverse(), listing.limit());
+    }
+
     private static KeyRange rangeOf(PlanStep.Listing listing) {
         KeyRange range = KeyRange.ofPrefix(bytes(listing.prefix())).from(bytes(listing.start()));
         return listing.end().isEmpty() ? range : range.before(bytes(listing.end()));
@@ -188,7 +186,12 @@ public final class SimBulkClient {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static OperationOptions options(int quorum, boolean strict) {
+    static OperationOptions options(PlanStep.Listing listing, ClusterConfig config) {
+        int r = listing.quorum() > 0 ? listing.quorum() : config.r();
+        return options(Math.min(r, config.n()), listing.strict()).withComplete(listing.complete());
+    }
+
+    static OperationOptions options(int quorum, boolean strict) {
         return new OperationOptions(
                 quorum, strict ? QuorumMode.STRICT : QuorumMode.SLOPPY, TIMEOUT_MILLIS);
     }

@@ -119,7 +119,10 @@ public record SimClusterSpec(
          * Like {@link #NEARLY_FULL}, but faults give the nodes unequal memory and disks, which
          * really fill up.
          */
-        UNEQUAL
+        UNEQUAL,
+
+        /** The coordinators have memory for many lists of a hundred keys at once. */
+        ROOMY
     }
 
     public enum Comparison {

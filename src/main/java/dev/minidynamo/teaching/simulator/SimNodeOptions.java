@@ -65,6 +65,11 @@ public final class SimNodeOptions {
 
     private SimNodeOptions() {}
 
+    /** Returns the number of bytes in unfinished requests that a plan's coordinators admit. */
+    public static int maxInFlightBytes(SimClusterSpec spec) {
+        return (spec.sizes() == SimClusterSpec.Sizes.ROOMY ? 16 : 1) * MAX_IN_FLIGHT_BYTES;
+    }
+
     /** Returns the limits of keys that keep siblings. */
     public static SiblingLimits siblingLimits(SimClusterSpec spec) {
         return spec.sizes() == SimClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
@@ -144,18 +149,18 @@ public final class SimNodeOptions {
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,
-                coordinator(factor * HINT_AGE_MILLIS, siblingLimits(spec)));
+                coordinator(factor * HINT_AGE_MILLIS, spec));
     }
 
-    private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {
-        CoordinatorOptions defaults = CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES);
+    private static CoordinatorOptions coordinator(long maxOperationMillis, SimClusterSpec spec) {
+        CoordinatorOptions defaults = CoordinatorOptions.of(maxInFlightBytes(spec));
         return new CoordinatorOptions(
                 defaults.fallbackAfterMillis(),
                 defaults.maxDriftMillis(),
                 defaults.maxInFlightBytes(),
                 YOUNG_MILLIS,
                 maxOperationMillis,
-                limits,
+                siblingLimits(spec),
                 defaults.maxLargeReadBytes());
     }
 }

@@ -48,6 +48,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     private final TimestampChecker timestampChecker;
     private final SnapshotWitnessTracker snapshots;
     private final ListChecker lists;
+    private final WaitingChecker waiting;
     private final DeadlineChecker deadlines;
     private final ErasedValueChecker erasedValues;
     private SimulationPlan plan;
@@ -71,6 +72,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         this.timestampChecker = new TimestampChecker(cluster, this::plan);
         this.snapshots = new SnapshotWitnessTracker(cluster, this::plan, stores);
         this.lists = new ListChecker(cluster, this);
+        this.waiting = new WaitingChecker(cluster, this);
         this.deadlines = new DeadlineChecker(cluster);
         this.erasedValues = new ErasedValueChecker(cluster, this, versions);
         this.mayBeMisled = PlanQueries.mayMislead(plan);
@@ -144,6 +146,10 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
 
     public ListChecker lists() {
         return lists;
+    }
+
+    public WaitingChecker waiting() {
+        return waiting;
     }
 
     public DeadlineChecker deadlines() {
@@ -372,6 +378,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         }
         unsynced().asked(from, request);
         lists.asked(from, to, request);
+        waiting.asked(from, request);
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class ResourceBoundsChecker {
         check(
                 node,
                 running.coordinator().status().inFlightBytes(),
-                SimNodeOptions.MAX_IN_FLIGHT_BYTES + cellBytes + readBytes,
+                SimNodeOptions.maxInFlightBytes(cluster.spec) + cellBytes + readBytes,
                 "bytes in flight");
         check(
                 node,

@@ -31,6 +31,7 @@
  *       ClientHistoryChecker}.
  *   <li>P9, a full disk stops no node: {@link InvariantMonitor}.
  *   <li>P15, lists have what reads find: {@link ListChecker}.
+ *   <li>P17, clients that wait hear of changes in time and within a budget: {@link WaitingChecker}.
  * </ul>
  *
  * <p>{@link StoryMonitor} applies the rules to a story instead of a plan.

@@ -9,6 +9,7 @@ import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.UnequalNodesPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.WaitingPlanGenerator;
 
 /** The kinds of seeds. Each kind has its own range of numbers, and its own plans. */
 public enum SeedKind {
@@ -22,6 +23,7 @@ public enum SeedKind {
     BULK(BulkPlanGenerator.FIRST_SEED),
     EARLY(EarlyRemovalPlanGenerator.FIRST_SEED),
     UNEQUAL(UnequalNodesPlanGenerator.FIRST_SEED),
+    WAITING(WaitingPlanGenerator.FIRST_SEED),
     CARTS(0),
     EARLY_CARTS(EarlyRemovalPlanGenerator.FIRST_SEED),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),

@@ -208,6 +208,7 @@ public final class Simulation {
             case PlanStep.Request request -> monitor.clients().submit(request);
             case PlanStep.Batch batch -> monitor.history().invoke(batch);
             case PlanStep.Listing listing -> monitor.lists().list(listing);
+            case PlanStep.Waiting waiting -> monitor.waiting().follow(waiting);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
             case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());

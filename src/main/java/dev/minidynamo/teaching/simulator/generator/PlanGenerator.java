@@ -109,6 +109,9 @@ public final class PlanGenerator {
      * added. They can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        if (seed >= WaitingPlanGenerator.FIRST_SEED) {
+            return WaitingPlanGenerator.of(seed, faultKinds);
+        }
         if (seed >= UnequalNodesPlanGenerator.FIRST_SEED) {
             return UnequalNodesPlanGenerator.of(seed, faultKinds);
         }
