@@ -10,8 +10,11 @@ import dev.minidynamo.store.coordinator.waiting.WaitingClient;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
 
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -23,17 +26,21 @@ import java.util.function.Function;
  */
 final class WaitingRequests {
 
+    /** The clients of one read have the same tag, and differ at most in the types they accept. */
+    private static final int MAX_RECENT_ANSWERS = 4;
+
     private final QuorumCoordinator coordinator;
     private final Scheduler loop;
     private final KeyResponses responses;
     private final int maxWaiting;
     private final Semaphore places;
 
-    /**
-     * The answers for the outcomes of the current task, so that many clients share one page of
-     * JSON.
-     */
-    private final IdentityHashMap<ListOutcome, BufferedResponse> pages = new IdentityHashMap<>();
+    /** The answers to the latest outcome, by their variant, the oldest first. */
+    private final SequencedMap<List<List<String>>, BufferedResponse> recentAnswers =
+            new LinkedHashMap<>();
+
+    /** The outcome that {@link #recentAnswers} belong to. */
+    private @Nullable Object recentOutcome;
 
     WaitingRequests(
             QuorumCoordinator coordinator, Scheduler loop, KeyResponses responses, int maxWaiting) {
@@ -61,22 +68,33 @@ final class WaitingRequests {
                 client ->
                         coordinator.awaitList(
                                 request.page(), request.withValues(), request.options(), client),
-                outcome -> sharedPage(request, outcome));
+                outcome -> responses.page(request, outcome));
     }
 
-    /** Only a 200 is the same for all clients. */
-    private BufferedResponse sharedPage(ListKeysRequest request, ListOutcome outcome) {
-        BufferedResponse shared = pages.get(outcome);
-        if (shared != null
-                && !ConditionalRequests.isNotModified(request.headers(), shared.header("ETag"))) {
-            return shared;
+    /**
+     * Builds an answer once for the many clients of one read, because megabytes of JSON for each
+     * would stall the event loop. These clients are answered one after the other, in one task.
+     */
+    @SuppressWarnings("ReferenceEquality") // Equal outcomes can belong to different queries.
+    private <T> BufferedResponse sharedAnswer(
+            T outcome, HttpFields headers, Function<T, BufferedResponse> toResponse) {
+        if (outcome != recentOutcome) {
+            forgetAnswers();
+            recentOutcome = outcome;
+            loop.execute(this::forgetAnswers);
         }
-        BufferedResponse answer = responses.page(request, outcome);
-        if (answer.status() == 200) {
-            pages.put(outcome, answer);
-            loop.execute(pages::clear);
+        BufferedResponse answer =
+                recentAnswers.computeIfAbsent(
+                        KeyResponses.variantOf(headers), _ -> toResponse.apply(outcome));
+        if (recentAnswers.size() > MAX_RECENT_ANSWERS) {
+            recentAnswers.pollFirstEntry();
         }
         return answer;
+    }
+
+    private void forgetAnswers() {
+        recentOutcome = null;
+        recentAnswers.clear();
     }
 
     private <T> CompletableFuture<BufferedResponse> hold(
@@ -101,7 +119,9 @@ final class WaitingRequests {
                     }
                 };
         Consumer<T> done =
-                outcome -> attempt.accept(() -> result.complete(toResponse.apply(outcome)));
+                outcome ->
+                        attempt.accept(
+                                () -> result.complete(sharedAnswer(outcome, headers, toResponse)));
         WaitingClient<T> client =
                 new WaitingClient<>(waitMillis, ConditionalRequests.knownAnswers(headers), done);
         loop.execute(() -> attempt.accept(() -> operation.accept(client)));

@@ -117,12 +117,48 @@ class WaitingTest {
         assertThat(changed.header("Cache-Control")).isEqualTo("no-store");
     }
 
-    @Test
-    void theTagOfACompressedPageIsRecognised() throws IOException {
-        String etag = get("/kv?prefix=none", "").header("ETag");
+    @ParameterizedTest
+    @CsvSource({"/kv/f?r=1, f, 200", "/kv?prefix=g, g, 200", "/kv/cart/h?r=1, cart/h, 300"})
+    void aTagThatAProxyHasChangedIsHeld(String target, String key, int status) throws IOException {
+        put(key);
+        put(key);
+        String changed = has(get(target, "").header("ETag").replaceFirst("\"$", "-gzip\""));
+        assertThat(get(target, changed).status()).isEqualTo(304);
 
-        assertThat(get("/kv?prefix=none", has(etag.replaceFirst("\"$", "--gzip\""))).status())
-                .isEqualTo(304);
+        RawHttp.Kept waiting = begin(node, target + "&wait=60", changed);
+        put(key);
+
+        assertThat(waiting.answer().status()).isEqualTo(status);
+    }
+
+    @Test
+    void anEmptyTagIsNoCondition() throws IOException {
+        RawHttp.Kept waiting = begin(node, "/kv/later?wait=60", has("\"\""));
+        get("/kv/later", ""); // Ends after the first read of that client.
+
+        put("later");
+
+        assertThat(waiting.answer().status()).isEqualTo(200);
+    }
+
+    @Test
+    void theClientsOfOneReadShareAnAnswerOnlyIfTheyAskForTheSameForm() throws IOException {
+        put("cart/forms");
+        String target = "/kv/cart/forms?wait=60";
+        String known = has(get(target, "").header("ETag"));
+        String multipart = known + "Accept: multipart/mixed\r\n";
+        RawHttp.Kept first = begin(node, target, multipart);
+        RawHttp.Kept json = begin(node, target, known);
+        RawHttp.Kept second = begin(node, target, multipart);
+        get("/kv/cart/forms", ""); // Ends after the first reads of these clients.
+
+        put("cart/forms");
+
+        assertThat(json.answer().header("Content-Type")).isEqualTo("application/json");
+        assertThat(first.answer().header("Content-Type"))
+                .as("the type, whose boundary is drawn for each answer that is built")
+                .startsWith("multipart/mixed")
+                .isEqualTo(second.answer().header("Content-Type"));
     }
 
     @Test

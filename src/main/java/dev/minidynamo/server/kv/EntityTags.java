@@ -1,0 +1,62 @@
+package dev.minidynamo.server.kv;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The tags in a header {@code If-Match} or {@code If-None-Match}. It recognises a tag of this
+ * store, which is a version or a hash, even if a proxy has changed the {@code ETag} around it.
+ *
+ * <p>A proxy that compresses a response marks its tag, and many do not remove the mark from
+ * requests. For the tag {@code 7-n1-3f}, nginx sends {@code W/"7-n1-3f"}, Apache {@code
+ * "7-n1-3f-gzip"}, and Jetty {@code "7-n1-3f--gzip"}. So a tag counts wherever it stands between
+ * characters that are neither letters nor digits.
+ */
+record EntityTags(List<String> sent) {
+
+    private static final String ANY = "*";
+    private static final String WEAK = "W/";
+
+    /** curl sends an empty tag after a response without an {@code ETag}. */
+    private static final List<String> EMPTY = List.of("", "\"\"", WEAK + "\"\"");
+
+    /** Reads all lines of a header, and leaves out empty tags. */
+    static EntityTags of(HttpFields headers, HttpHeader header) {
+        return new EntityTags(
+                Stream.of(String.join(",", headers.getValuesList(header)).split(",", -1))
+                        .map(String::strip)
+                        .filter(tag -> !EMPTY.contains(tag))
+                        .toList());
+    }
+
+    boolean isEmpty() {
+        return sent.isEmpty();
+    }
+
+    /** Whether the header is {@code *}, or has a tag that stands for {@code tag}. */
+    boolean includes(String tag) {
+        return sent.stream().anyMatch(each -> standsFor(each, tag));
+    }
+
+    /** Like {@link #includes}, but ignores tags that are marked as weak (RFC 9110, §8.8.3.2). */
+    boolean includesStrongly(String tag) {
+        return sent.stream().anyMatch(each -> !each.startsWith(WEAK) && standsFor(each, tag));
+    }
+
+    private static boolean standsFor(String sent, String tag) {
+        int start = sent.indexOf(tag);
+        return sent.equals(ANY)
+                || (start >= 0
+                        && isBoundary(sent, start - 1)
+                        && isBoundary(sent, start + tag.length()));
+    }
+
+    private static boolean isBoundary(String text, int index) {
+        return index < 0
+                || index == text.length()
+                || !Character.isLetterOrDigit(text.charAt(index));
+    }
+}
