@@ -20,7 +20,7 @@ public final class LargeReadLimit {
             new Reply.Refused(Reply.Reason.OVERLOADED, "the values of other reads use all memory");
 
     /** All requests that a node admits can hold values of this size at once. */
-    private static final int MAX_SMALL_BYTES = 16 * 1024;
+    public static final int MAX_SMALL_BYTES = 16 * 1024;
 
     private final Scheduler scheduler;
     private final long maxBytes;

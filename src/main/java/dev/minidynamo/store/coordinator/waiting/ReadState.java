@@ -19,13 +19,23 @@ import java.util.List;
  * @param expiresAtMillis the time at which the first of its values expires, or {@link
  *     Long#MAX_VALUE}
  * @param cost the work of the read, counted in reads of one small value
+ * @param keys the number of keys on a page; 0 for a read
+ * @param continues whether another page follows
  */
-public record ReadState(boolean failed, @Nullable String tag, long expiresAtMillis, int cost) {
+public record ReadState(
+        boolean failed,
+        @Nullable String tag,
+        long expiresAtMillis,
+        int cost,
+        long valueBytes,
+        int keys,
+        boolean continues) {
 
-    private static final ReadState FAILED = new ReadState(true, null, Long.MAX_VALUE, 1);
+    private static final ReadState FAILED =
+            new ReadState(true, null, Long.MAX_VALUE, 1, 0, 0, false);
 
-    /** A list asks every member, and each of them searches its index. */
-    private static final int LIST_COST = 4;
+    /** The members search their indexes. {@link ListCostMeter} counts the requests of a list. */
+    private static final int LIST_COST = 3;
 
     private static final int ENTRIES_PER_COST = 100;
     private static final int BYTES_PER_COST = 64 << 10;
@@ -44,7 +54,14 @@ public record ReadState(boolean failed, @Nullable String tag, long expiresAtMill
                     case 1 -> values.getFirst().version().toString();
                     default -> summary.tag();
                 };
-        return new ReadState(false, tag, summary.expiresAtMillis, 1 + summary.costOfBytes());
+        return new ReadState(
+                false,
+                tag,
+                summary.expiresAtMillis,
+                1 + summary.costOfBytes(),
+                summary.valueBytes,
+                0,
+                false);
     }
 
     public static ReadState of(ListOutcome outcome) {
@@ -57,7 +74,24 @@ public record ReadState(boolean failed, @Nullable String tag, long expiresAtMill
         summary.mix(page.next() == null ? 0 : page.next().token());
         page.unheard().forEach(node -> summary.mix(node.value().hashCode()));
         int cost = LIST_COST + page.entries().size() / ENTRIES_PER_COST + summary.costOfBytes();
-        return new ReadState(false, summary.tag(), summary.expiresAtMillis, cost);
+        return new ReadState(
+                false,
+                summary.tag(),
+                summary.expiresAtMillis,
+                cost,
+                summary.valueBytes,
+                page.entries().size(),
+                page.next() != null);
+    }
+
+    public ReadState plusCost(int more) {
+        return new ReadState(
+                failed, tag, expiresAtMillis, cost + more, valueBytes, keys, continues);
+    }
+
+    /** Whether this page could be an earlier one that has ended early. */
+    boolean mayBeBeginningOf(ReadState earlier) {
+        return continues && keys < earlier.keys;
     }
 
     private static final class Summary {

@@ -1,23 +1,20 @@
 package dev.minidynamo.store.coordinator.waiting;
 
-import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,8 +25,9 @@ import java.util.function.LongSupplier;
  * change of this node's own copy, only makes it quick. Example: a client waits at n3, which misses
  * a write. No signal comes, and the next repetition finds the write on n1.
  *
- * <p>The reads for a client that has just come, or whose time is over, start at once. All other
- * reads share a budget for each tick, and wait in the order in which they became due.
+ * <p>A read takes two steps. First it is <i>admitted</i>: at once for a client that has just come
+ * or whose time is over, and otherwise when the {@link ReadBudget} allows it. Admitted reads then
+ * start in their order, as far as there is memory for their pages and values.
  */
 public final class WaitingReads {
 
@@ -42,15 +40,6 @@ public final class WaitingReads {
     /** The reads that become due within a tick share their messages to each peer. */
     public static final long TICK_MILLIS = 100;
 
-    /** The reads of a tick, in the unit of {@link ReadState#cost}; a few percent of a core. */
-    private static final int MAX_BUDGET = 40;
-
-    /** The budget of a tick beside any load, so that no client waits forever. */
-    private static final int MIN_BUDGET = 10;
-
-    /** So many single requests of other clients take one read from the next budget. */
-    private static final int REQUESTS_PER_READ = 4;
-
     /** Bounds the memory for pages, and the time for which they occupy the event loop. */
     private static final int MAX_RUNNING_LISTS = 8;
 
@@ -59,49 +48,57 @@ public final class WaitingReads {
     private final Scheduler scheduler;
     private final Clock clock;
     private final LongSupplier clusterMillis;
+    private final long maxRunningBytes;
+    private final ReadBudget budget = new ReadBudget(this::onPaid);
 
     private final Map<WaitSubject, WaitGroup<?>> groups = new LinkedHashMap<>();
     private final Map<Key, List<WaitGroup<?>>> groupsOfKeys = new HashMap<>();
     private final Map<WaitGroup<?>, KeyRange> groupsOfRanges = new LinkedHashMap<>();
 
-    /** The groups that need a read, by the reason. A read serves all reasons. */
-    private final Set<WaitGroup<?>> asked = new LinkedHashSet<>();
+    /**
+     * The groups whose read may start, in their order, with the reason for which the budget has
+     * paid. One read serves all reasons.
+     */
+    private final Map<WaitGroup<?>, Optional<ReadBudget.Reason>> admitted = new LinkedHashMap<>();
 
-    private final Set<WaitGroup<?>> signalled = new LinkedHashSet<>();
-    private final Set<WaitGroup<?>> due = new LinkedHashSet<>();
-
-    /** Negative after reads that were dearer than what was left. */
-    private int budget = MAX_BUDGET;
-
-    private int otherRequests;
     private int runningLists;
+
+    /** The expected size of the large values of the running reads. */
+    private long runningBytes;
+
     private boolean ticking;
     private boolean startScheduled;
     private boolean ending;
 
+    /**
+     * @param maxLargeReadBytes the {@link LargeReadLimit} of a replica, half of which is left to
+     *     other clients
+     */
     public WaitingReads(
-            NodeId self, Ring ring, Scheduler scheduler, Clock clock, LongSupplier clusterMillis) {
+            NodeId self,
+            Ring ring,
+            Scheduler scheduler,
+            Clock clock,
+            LongSupplier clusterMillis,
+            long maxLargeReadBytes) {
         this.self = self;
         this.ring = ring;
         this.scheduler = scheduler;
         this.clock = clock;
         this.clusterMillis = clusterMillis;
+        this.maxRunningBytes = maxLargeReadBytes / 2;
     }
 
-    /** Adds a client; {@code reader} carries out one ordinary read or list of the subject. */
+    /** Adds a client. Equal subjects must have readers that do the same. */
     @SuppressWarnings("unchecked") // The kind of a subject determines the type of its outcome.
-    public <T> void add(
-            WaitSubject subject,
-            BiConsumer<OperationOptions, Consumer<T>> reader,
-            Function<T, ReadState> stateOf,
-            WaitingClient<T> client) {
+    public <T> void add(WaitSubject subject, WaitReader<T> reader, WaitingClient<T> client) {
         WaitGroup<T> group = (WaitGroup<T>) groups.get(subject);
         if (group == null) {
-            group = new WaitGroup<>(subject, reader, stateOf);
+            group = new WaitGroup<>(subject, reader);
             register(group);
         }
         group.add(client, clock.monotonicMillis());
-        asked.add(group);
+        admitForClient(group);
         startSoon();
         if (!ticking) {
             ticking = true;
@@ -125,13 +122,6 @@ public final class WaitingReads {
             groupsOfKeys.computeIfPresent(
                     one.key(), (_, ofKey) -> ofKey.remove(group) && ofKey.isEmpty() ? null : ofKey);
         }
-        dequeue(group);
-    }
-
-    private void dequeue(WaitGroup<?> group) {
-        asked.remove(group);
-        signalled.remove(group);
-        due.remove(group);
     }
 
     /** Returns the number of clients that wait. */
@@ -142,7 +132,7 @@ public final class WaitingReads {
     /** Answers all clients after one more read, and later ones after their first. */
     public void endAll() {
         ending = true;
-        asked.addAll(groups.values());
+        groups.values().forEach(this::admitForClient);
         startSoon();
     }
 
@@ -162,38 +152,63 @@ public final class WaitingReads {
     }
 
     private void signal(WaitGroup<?> group) {
-        if (signalled.add(group)) {
+        if (!group.signalled) {
+            group.signalled = true;
+            enqueueIfSignalled(group);
             startSoon();
+        }
+    }
+
+    private void enqueueIfSignalled(WaitGroup<?> group) {
+        if (group.signalled && !group.signalWasInVain && isIdle(group)) {
+            budget.enqueue(group, ReadBudget.Reason.SIGNAL);
         }
     }
 
     /** Counts a request of a client that does not wait, to which repeated reads give way. */
     public void onOtherRequest() {
-        otherRequests += ticking ? 1 : 0;
+        if (ticking) {
+            budget.onOtherRequest();
+        }
     }
 
     private void tick() {
         long now = clock.monotonicMillis();
-        int share = Math.max(MIN_BUDGET, MAX_BUDGET - otherRequests / REQUESTS_PER_READ);
-        budget = Math.min(budget, 0) + share;
-        otherRequests = 0;
         for (WaitGroup<?> group : groups.values()) {
             group.signalWasInVain = false;
-            if (!group.isReading() && group.hasClientToAnswer(now)) {
-                asked.add(group);
-            } else if (!group.isReading() && group.dueMillis <= now) {
-                due.add(group);
+            if (group.hasClientToAnswer(now)) {
+                admitForClient(group);
+            } else if (group.dueMillis <= now && isIdle(group)) {
+                budget.enqueue(group, ReadBudget.Reason.TIMER);
             }
+            enqueueIfSignalled(group);
         }
-        // The timer comes first, because correctness rests on it. It leaves a quarter to signals.
-        startWithin(due, share / 4);
+        budget.tick();
         start();
         ticking = !groups.isEmpty();
         if (ticking) {
             scheduler.after(TICK_MILLIS, this::tick);
         } else {
-            budget = MAX_BUDGET;
+            budget.reset();
         }
+    }
+
+    // ---- the admission
+
+    private boolean isIdle(WaitGroup<?> group) {
+        return !group.isReading() && !admitted.containsKey(group);
+    }
+
+    /** Admits a read outside the budget. A group that is reading is looked at when that ends. */
+    private void admitForClient(WaitGroup<?> group) {
+        if (isIdle(group)) {
+            budget.dequeue(group);
+            admitted.put(group, Optional.empty());
+        }
+    }
+
+    private void onPaid(WaitGroup<?> group, ReadBudget.Reason reason) {
+        admitted.put(group, Optional.of(reason));
     }
 
     // ---- the reads
@@ -209,53 +224,65 @@ public final class WaitingReads {
     }
 
     private void start() {
-        for (WaitGroup<?> group : List.copyOf(asked)) {
-            if (mayStart(group)) {
-                read(group, /* repeated= */ false);
-            }
-        }
-        startWithin(signalled, 0);
-    }
-
-    /** Starts the first reads of a queue, until only {@code reserved} is left of the budget. */
-    private void startWithin(Set<WaitGroup<?>> queue, int reserved) {
-        if (budget <= reserved) {
-            return;
-        }
-        for (WaitGroup<?> group : List.copyOf(queue)) {
-            if (budget > reserved && mayStart(group) && !group.signalWasInVain) {
-                budget--;
-                read(group, /* repeated= */ true);
+        budget.spend();
+        for (WaitGroup<?> group : List.copyOf(admitted.keySet())) {
+            if (hasMemoryFor(group)) {
+                read(group, Objects.requireNonNull(admitted.remove(group)));
             }
         }
     }
 
-    private boolean mayStart(WaitGroup<?> group) {
-        return !group.isReading()
-                && (!groupsOfRanges.containsKey(group) || runningLists < MAX_RUNNING_LISTS);
+    private boolean hasMemoryFor(WaitGroup<?> group) {
+        return (!groupsOfRanges.containsKey(group) || runningLists < MAX_RUNNING_LISTS)
+                && (largeBytesOf(group) == 0 || runningBytes <= maxRunningBytes);
     }
 
-    private void read(WaitGroup<?> group, boolean repeated) {
-        boolean afterSignal = repeated && signalled.contains(group);
+    private static long largeBytesOf(WaitGroup<?> group) {
+        return group.valueBytes() > LargeReadLimit.MAX_SMALL_BYTES ? group.valueBytes() : 0;
+    }
+
+    /**
+     * @param paidAs the reason for which the budget has paid; empty for a client's own read
+     */
+    private void read(WaitGroup<?> group, Optional<ReadBudget.Reason> paidAs) {
+        boolean afterSignal = paidAs.isPresent() && group.signalled;
+        int expectedCost = group.cost();
         int lists = groupsOfRanges.containsKey(group) ? 1 : 0;
-        dequeue(group);
+        long bytes = largeBytesOf(group);
+        group.signalled = false;
         runningLists += lists;
+        runningBytes += bytes;
         group.read(
                 scheduler,
                 endMillis -> ending || endMillis <= clock.monotonicMillis(),
                 (state, answered) -> {
                     runningLists -= lists;
-                    budget -= repeated ? state.cost() - 1 : 0;
+                    runningBytes -= bytes;
+                    paidAs.ifPresent(reason -> {
+                        budget.refund(reason, expectedCost);
+                        budget.charge(reason, state.cost());
+                    });
                     group.signalWasInVain = afterSignal && answered == 0;
                     group.dueMillis =
                             clock.monotonicMillis() + millisToNextRead(group.subject, state);
-                    if (group.size() == 0) {
-                        remove(group);
-                    }
-                    if (!asked.isEmpty() || !signalled.isEmpty()) {
+                    planNextRead(group, paidAs);
+                    if (!admitted.isEmpty() || group.signalled) {
                         startSoon();
                     }
                 });
+    }
+
+    private void planNextRead(WaitGroup<?> group, Optional<ReadBudget.Reason> paidAs) {
+        if (group.size() == 0) {
+            remove(group);
+        } else if (group.isDoubtful()) {
+            paidAs.ifPresent(reason -> budget.charge(reason, group.cost()));
+            admitted.put(group, paidAs);
+        } else if (group.hasNewClient()) {
+            admitForClient(group);
+        } else {
+            enqueueIfSignalled(group);
+        }
     }
 
     private long millisToNextRead(WaitSubject subject, ReadState state) {
