@@ -85,12 +85,15 @@ class DashboardConfiguration implements WebMvcConfigurer {
             NodeClient http,
             ControlAccessFilter access,
             Settings settings) {
-        return new KeyProxyHandler(
-                () -> nodesToAsk(poller, supervisor),
-                http,
-                access,
-                settings.readOnly(),
-                Duration.ofMillis(ApiOptions.Timeouts.DEFAULT.bodyMillis()));
+        KeyProxyHandler proxy =
+                new KeyProxyHandler(
+                        () -> nodesToAsk(poller, supervisor),
+                        http,
+                        access,
+                        settings.readOnly(),
+                        Duration.ofMillis(ApiOptions.Timeouts.DEFAULT.bodyMillis()));
+        poller.onSnapshot(_ -> proxy.moveWaitingRequestsFromFailedNodes());
+        return proxy;
     }
 
     /** The supervisor knows at once that a node is paused; the poller needs up to two seconds. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A client's request for {@code /kv} in the form in which the dashboard sends it to one node. */
 final class KeyProxyAttempt extends Request.Wrapper {
@@ -51,14 +52,23 @@ final class KeyProxyAttempt extends Request.Wrapper {
     /** How long the node may hold the request. A later attempt has only the rest of the time. */
     private final long waitSeconds;
 
-    private final List<NodeProcessView> nodes;
+    private final NodeProcessView node;
+
+    /** The addresses of this attempt and of the earlier ones. */
+    private final List<String> askedAddresses;
+
     private final HttpFields headers;
     private volatile boolean sent;
 
-    /**
-     * @param nodes the node to ask, and then those for later attempts
-     */
-    KeyProxyAttempt(Request request, RawRequest original, List<NodeProcessView> nodes) {
+    KeyProxyAttempt(Request request, RawRequest original, NodeProcessView node) {
+        this(request, original, node, List.of());
+    }
+
+    private KeyProxyAttempt(
+            Request request,
+            RawRequest original,
+            NodeProcessView node,
+            List<String> earlierAddresses) {
         super(request);
         this.original = original;
         long waitMillis = QueryParameters.waitMillisOf(original.method(), original.query());
@@ -67,7 +77,9 @@ final class KeyProxyAttempt extends Request.Wrapper {
                         0,
                         TimeUnit.MILLISECONDS.toSeconds(waitMillis)
                                 - NanoTime.secondsSince(request.getHeadersNanoTime()));
-        this.nodes = nodes;
+        this.node = node;
+        this.askedAddresses =
+                Stream.concat(earlierAddresses.stream(), Stream.of(node.address())).toList();
         this.headers = forNode(request, original.headers());
     }
 
@@ -104,7 +116,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
     }
 
     NodeProcessView node() {
-        return nodes.getFirst();
+        return node;
     }
 
     /** Returns the path and query, with the characters encoded that a URI must not contain. */
@@ -154,10 +166,14 @@ final class KeyProxyAttempt extends Request.Wrapper {
         return sent && !ControlAccessFilter.isSafe(original.method());
     }
 
-    /** Returns the attempt that follows this one, or null if no node is left. */
-    @Nullable KeyProxyAttempt atNextNode() {
-        return nodes.size() == 1
-                ? null
-                : new KeyProxyAttempt(getWrapped(), original, nodes.subList(1, nodes.size()));
+    /**
+     * Returns an attempt at the first candidate that has not been asked, or null if none is left.
+     */
+    @Nullable KeyProxyAttempt atNextOf(List<NodeProcessView> candidates) {
+        return candidates.stream()
+                .filter(candidate -> !askedAddresses.contains(candidate.address()))
+                .findFirst()
+                .map(next -> new KeyProxyAttempt(getWrapped(), original, next, askedAddresses))
+                .orElse(null);
     }
 }

@@ -33,7 +33,7 @@ import org.springframework.context.event.EventListener;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,7 +47,7 @@ import java.util.function.Supplier;
  * response is streamed, so no thread and little memory wait for a client.
  *
  * <p>If a node does not answer, the next one is asked, unless that could repeat a request that is
- * not safe.
+ * not safe. A request that waits for a change also moves on when its node is known to have failed.
  */
 public final class KeyProxyHandler extends ProxyHandler {
     /** The limit for each node. As many requests again may wait for one of these connections. */
@@ -87,8 +87,11 @@ public final class KeyProxyHandler extends ProxyHandler {
     private final boolean readOnly;
     private final Duration readTimeout;
     private final Semaphore waitingPlaces = new Semaphore(MAX_WAITING);
-    private final Set<org.eclipse.jetty.client.Request> waitingAtNodes =
-            ConcurrentHashMap.newKeySet();
+
+    /** The requests that wait for a change, each with the address of the node that holds it. */
+    private final Map<org.eclipse.jetty.client.Request, String> waitingAtNodes =
+            new ConcurrentHashMap<>();
+
     private volatile boolean closing;
 
     /**
@@ -157,7 +160,7 @@ public final class KeyProxyHandler extends ProxyHandler {
             if (candidates.isEmpty()) {
                 throw unavailable(null);
             }
-            KeyProxyAttempt attempt = new KeyProxyAttempt(request, original, candidates);
+            KeyProxyAttempt attempt = new KeyProxyAttempt(request, original, candidates.getFirst());
             if (attempt.waits()) {
                 takeWaitingPlace(request);
             }
@@ -187,9 +190,23 @@ public final class KeyProxyHandler extends ProxyHandler {
     @EventListener(ContextClosedEvent.class)
     void endWaitingRequests() {
         closing = true;
-        for (org.eclipse.jetty.client.Request toNode : waitingAtNodes) {
+        for (org.eclipse.jetty.client.Request toNode : waitingAtNodes.keySet()) {
             var _ = toNode.abort(new CancellationException());
         }
+    }
+
+    /**
+     * Moves each waiting request to another node if its own node would get no new request. A paused
+     * node would hold the request until the wait is over, and a node that is cut off hears of no
+     * change.
+     */
+    public void moveWaitingRequestsFromFailedNodes() {
+        List<String> usable = nodes.get().stream().map(NodeProcessView::address).toList();
+        waitingAtNodes.forEach((toNode, address) -> {
+            if (!usable.contains(address)) {
+                var _ = toNode.abort(new CancellationException());
+            }
+        });
     }
 
     private static ProblemException stopping() {
@@ -227,8 +244,10 @@ public final class KeyProxyHandler extends ProxyHandler {
                                 TimeUnit.MILLISECONDS)
                         .onRequestBegin(_ -> attempt.markAsSent());
         if (attempt.waits()) {
-            waitingAtNodes.add(toNode);
-            toNode.tag(WAITING_TAG).onComplete(_ -> waitingAtNodes.remove(toNode));
+            waitingAtNodes.put(toNode, attempt.node().address());
+            toNode.tag(WAITING_TAG)
+                    .onResponseBegin(_ -> waitingAtNodes.remove(toNode))
+                    .onComplete(_ -> waitingAtNodes.remove(toNode));
         }
         return toNode;
     }
@@ -292,7 +311,7 @@ public final class KeyProxyHandler extends ProxyHandler {
         addSecurityHeaders(request, response);
         response.getHeaders().put(HttpHeader.SERVER, server);
         KeyProxyAttempt attempt = (KeyProxyAttempt) request;
-        KeyProxyAttempt next = attempt.atNextNode();
+        KeyProxyAttempt next = attempt.atNextOf(nodes.get());
         if (attempt.mayHaveWritten()) {
             String detail =
                     attempt.node().id() + " did not answer; the write may still take effect";

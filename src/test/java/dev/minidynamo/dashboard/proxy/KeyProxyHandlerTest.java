@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
@@ -60,6 +61,7 @@ class KeyProxyHandlerTest {
     private boolean readOnly;
     private Duration readTimeout = Duration.ofMinutes(1);
     private String contextPath = "/";
+    private KeyProxyHandler proxy;
     private int port;
 
     private interface Behaviour {
@@ -270,6 +272,60 @@ class KeyProxyHandlerTest {
     }
 
     @Test
+    void aWaitingRequestLeavesAFailedNodeForOneThatIsUpNow() throws Exception {
+        NodeProcessView holder = silent();
+        start(holder, silent());
+        RawHttp.Kept client = begin("/kv/a?timeout=60000&wait=60");
+        await().until(() -> received.size() == 1);
+
+        ask(echoing());
+        proxy.moveWaitingRequestsFromFailedNodes();
+
+        await().until(() -> received.size() == 2);
+        assertThat(client.answer().status()).isEqualTo(200);
+        assertThat(received).hasSize(2);
+    }
+
+    @Test
+    void aWaitingRequestStaysWhileItsNodeIsUpAndEndsWhenNoNodeIs() throws Exception {
+        NodeProcessView holder = silent();
+        start(holder);
+        RawHttp.Kept client = begin("/kv/a?timeout=60000&wait=60");
+        await().until(() -> received.size() == 1);
+
+        ask(echoing(), holder);
+        proxy.moveWaitingRequestsFromFailedNodes();
+        ask();
+        proxy.moveWaitingRequestsFromFailedNodes();
+
+        assertThat(client.answer().text()).contains("no node is up");
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
+    void anAnswerThatHasBegunIsNotCutOffWhenItsNodeFails() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        start(
+                node(exchange -> {
+                    exchange.sendResponseHeaders(200, LARGE.length + 1);
+                    exchange.getResponseBody().write(LARGE);
+                    begun.countDown();
+                    end.await();
+                    exchange.getResponseBody().write(0);
+                }));
+        RawHttp.Kept client = begin("/kv/a?wait=60");
+        FutureTask<RawHttp.Answer> answer = new FutureTask<>(client::answer);
+        Thread.startVirtualThread(answer);
+        begun.await();
+
+        ask(echoing());
+        proxy.moveWaitingRequestsFromFailedNodes();
+        end.countDown();
+
+        assertThat(answer.get().body().length).isEqualTo(LARGE.length + 1);
+    }
+
+    @Test
     void slowClientsBlockNoOthersAndCauseNoNodeTimeout() throws Exception {
         NodeProcessView large = large(new CountDownLatch(1));
         start(large);
@@ -418,7 +474,7 @@ class KeyProxyHandlerTest {
 
     private void start(NodeProcessView... first) throws Exception {
         ask(first);
-        KeyProxyHandler proxy =
+        proxy =
                 new KeyProxyHandler(
                         () -> nodes,
                         new NodeClient("secret", "token", null),
