@@ -47,6 +47,10 @@ public final class Failover {
         return link;
     }
 
+    boolean hasSeveralServers() {
+        return servers.get().size() > 1;
+    }
+
     /** Limits requests to one round again, because the server that has answered may be no node. */
     void forgetAnswers() {
         anyAnswered = false;
@@ -147,7 +151,11 @@ public final class Failover {
                 link = decision.link();
             }
             failures = decision.failures();
-            Collections.rotate(inOrder, decision.step() == RetryRule.Step.NEXT_SERVER ? -1 : 0);
+            // After a request has failed for good, the next request begins at another server.
+            boolean staysAtServer =
+                    decision.step() == RetryRule.Step.SAME_SERVER
+                            || attempt.result() == Attempt.Result.ANSWERED;
+            Collections.rotate(inOrder, staysAtServer ? 0 : -1);
             preferred = inOrder.isEmpty() ? null : inOrder.getFirst();
             runtime.sleep(decision.waitMillis());
             return decision.step() != RetryRule.Step.END;

@@ -89,6 +89,10 @@ public final class KeyClient {
         return failover;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     public ReadGaps gaps() {
         return gaps;
     }
@@ -186,7 +190,7 @@ public final class KeyClient {
     }
 
     /** Whether the answer about a key comes from a node, and not from some other web server. */
-    private static boolean isOfNode(NodeClient.Response response) {
+    static boolean isOfNode(NodeClient.Response response) {
         if (response.header(KeyHeaders.REPLICAS) != null) {
             return true;
         }
@@ -196,29 +200,12 @@ public final class KeyClient {
     }
 
     /**
-     * Sends a read or a list that waits while its answer has an ETag or, without one, is 404. A
-     * server that refuses to wait is asked without it.
+     * Whether a failed {@code OPTIONS} request shows that the server does not answer. A closed
+     * connection does not, because a proxy may refuse the method in this way.
      */
-    ServerAnswer await(String path, int waitSeconds, @Nullable String etag) {
-        Map<String, String> headers = etag == null ? Map.of() : Map.of("If-None-Match", etag);
-        return failover.untilDone(server -> {
-            NodeClient.Response answer =
-                    runtime.send(
-                            "GET",
-                            server.address(),
-                            path + "&wait=" + waitSeconds,
-                            null,
-                            headers,
-                            timeout.plusSeconds(waitSeconds));
-            boolean refused = answer.status() == 400;
-            if (refused) {
-                answer = runtime.send("GET", server.address(), path, null, headers, timeout);
-            }
-            if (answer.status() == 404 && !isOfNode(answer)) {
-                return Attempt.unreachable("status 404, but this is not a Mini Dynamo node");
-            }
-            return Attempt.of(new ServerAnswer(server, answer, refused), Attempt.Timing.NONE);
-        });
+    static boolean isSilence(IOException failure) {
+        return failure instanceof HttpTimeoutException
+                || WriteDeadlines.isBeforeConnection(failure);
     }
 
     // ---- many keys
@@ -326,8 +313,7 @@ public final class KeyClient {
         try {
             answer = runtime.send("OPTIONS", server.address(), "/kv", null, Map.of(), timeout);
         } catch (IOException e) {
-            // A proxy may refuse a method by closing the connection.
-            if (e instanceof HttpTimeoutException || WriteDeadlines.isBeforeConnection(e)) {
+            if (isSilence(e)) {
                 throw e;
             }
         }

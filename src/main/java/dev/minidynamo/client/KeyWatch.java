@@ -5,18 +5,20 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 
 /**
- * Follows a key or a page of a list with reads that wait (P17). It goes on at the next server if
- * one fails, and asks once a second while all fail, or if a server runs a release without {@code
- * wait}.
+ * Follows a key or a page of a list by long polling (P17). It goes on at the next server if one is
+ * dead, paused or unavailable. It asks once a second while all servers fail, or if a server does
+ * not hold its requests.
  */
 public final class KeyWatch {
 
-    /** A node that is paused holds the request for this time and the client's timeout. */
-    private static final int WAIT_SECONDS = 10;
+    /** Short, because a proxy may notice a paused node only when the wait is over. */
+    private static final int WAIT_SECONDS = 5;
 
-    private static final long PAUSE_MILLIS = 1_000;
+    /** The least time between two requests, unless the first one has found a change. */
+    private static final long MIN_INTERVAL_MILLIS = 1_000;
 
     /** Receives what a watch finds, on the thread that runs it. */
     public interface Listener {
@@ -28,9 +30,13 @@ public final class KeyWatch {
          * Gets the reason when the reads begin to fail, and an empty text when they succeed again.
          */
         void onProblem(String sentence);
+
+        /** Returns false to end the watch. Is also called while nothing changes. */
+        boolean isListening();
     }
 
-    private final KeyClient client;
+    private final ClientRuntime runtime;
+    private final LongPoll longPoll;
     private final String path;
     private final Listener listener;
 
@@ -41,25 +47,31 @@ public final class KeyWatch {
      * @param path the path and query of an ordinary read or list
      */
     public KeyWatch(KeyClient client, String path, Listener listener) {
-        this.client = client;
+        this.runtime = client.runtime();
+        this.longPoll = new LongPoll(client, listener::isListening);
         this.path = path;
         this.listener = listener;
     }
 
     /**
-     * Runs until the thread is interrupted. Throws a {@link ClientException} if the request is
-     * refused for good, or if no server answers the first one.
+     * Runs until the listener stops listening. Throws a {@link ClientException} if the request is
+     * refused for good, if no server answers the first one, or if the thread is interrupted.
      */
     public void run() throws IOException {
-        while (true) {
-            ServerAnswer answer = next();
-            if (answer == null) {
-                client.runtime().sleep(PAUSE_MILLIS);
-            } else if (answer.status() != 304 && isNews(answer)) {
+        while (listener.isListening()) {
+            long began = runtime.monotonicMillis();
+            ServerAnswer answer;
+            try {
+                answer = next();
+            } catch (CancellationException stoppedListening) {
+                return;
+            }
+            if (answer != null && isNews(answer)) {
                 last = answer;
                 listener.onState(answer);
-            } else if (answer.inOlderForm() || (answer.ok() && answer.header("ETag") == null)) {
-                client.runtime().sleep(PAUSE_MILLIS);
+            } else {
+                // An older release, or a proxy that drops the condition, answers at once.
+                runtime.sleep(Math.max(0, began + MIN_INTERVAL_MILLIS - runtime.monotonicMillis()));
             }
         }
     }
@@ -70,7 +82,7 @@ public final class KeyWatch {
         ServerAnswer answer;
         try {
             answer =
-                    client.await(
+                    longPoll.send(
                             path,
                             known == null || failing ? 0 : WAIT_SECONDS,
                             known == null ? null : known.header("ETag"));
@@ -100,11 +112,17 @@ public final class KeyWatch {
         }
     }
 
-    /** The lists and carts of older releases have no ETag. */
     private boolean isNews(ServerAnswer answer) {
-        return last == null
-                || last.status() != answer.status()
-                || !Objects.equals(last.header("ETag"), answer.header("ETag"))
-                || !Arrays.equals(last.http().bytes(), answer.http().bytes());
+        if (answer.status() == 304) {
+            return false;
+        }
+        if (last == null || last.status() != answer.status()) {
+            return true;
+        }
+        // The body of a 404 describes the read, and so differs from one read to the next. Other
+        // bodies are compared because the lists and carts of older releases have no ETag.
+        return answer.status() != 404
+                && !(Objects.equals(last.header("ETag"), answer.header("ETag"))
+                        && Arrays.equals(last.http().bytes(), answer.http().bytes()));
     }
 }

@@ -51,6 +51,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON.")
     boolean json;
 
+    /** Whether the command prints a series of states, so that JSON takes one line for each. */
+    private boolean watching;
+
     @Spec private @Nullable CommandSpec spec;
 
     /** The warnings that the next JSON has to repeat. */
@@ -128,10 +131,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     /** Prints an object as JSON, with the warnings so far, if JSON was requested. */
     final void json(Object value) {
         if (json) {
-            ObjectWriter indented = jsonWriter().with(SerializationFeature.INDENT_OUTPUT);
-            out().println(
-                            TerminalText.escapeJson(
-                                    indented.writeValueAsString(withWarnings(value))));
+            ObjectWriter writer =
+                    watching ? jsonWriter() : jsonWriter().with(SerializationFeature.INDENT_OUTPUT);
+            out().println(TerminalText.escapeJson(writer.writeValueAsString(withWarnings(value))));
         }
     }
 
@@ -202,8 +204,12 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints each new state of a read or list until the command is interrupted. */
+    /**
+     * Prints each new state of a read or list, until the command is interrupted or the reader of
+     * its output has ended.
+     */
     final int watch(KeyClient nodes, String path, StatePrinter printer) throws IOException {
+        watching = true;
         KeyWatch.Listener listener =
                 new KeyWatch.Listener() {
                     @Override
@@ -221,10 +227,15 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                                         ? "the reads succeed again."
                                         : sentence + " The command goes on trying.");
                     }
+
+                    @Override
+                    public boolean isListening() {
+                        return !OutputPipe.hasLostItsReader();
+                    }
                 };
         try {
             new KeyWatch(nodes, path, listener).run();
-            return OK;
+            return FAILED; // as after a write to the closed pipe
         } catch (IOException output) {
             return StandardOutput.statusAfterError();
         }

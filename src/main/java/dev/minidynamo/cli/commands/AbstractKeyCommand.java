@@ -38,7 +38,8 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     }
 
     final ServerAnswer send(KeyLine line, KeyQuery query) {
-        KeyClient nodes = client.client();
+        KeyClient nodes =
+                line.action() == KeyLine.Action.GET ? client.readingClient() : client.client();
         try {
             return nodes.send(line, mode.addTo(query));
         } finally {

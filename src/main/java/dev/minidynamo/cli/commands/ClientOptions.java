@@ -62,6 +62,11 @@ class ClientOptions {
             return new CommandClient(urls, timeout, token()).forKeys(1);
         }
 
+        /** Returns a client that also goes on after a 503, until it has asked each address. */
+        KeyClient readingClient() {
+            return new CommandClient(urls, timeout, token()).forKeys(urls.size());
+        }
+
         /** Returns a client for many keys, which outlasts the restart of a node. */
         KeyClient patientClient() {
             return new CommandClient(urls, timeout, token()).forKeys(MAX_ATTEMPTS);

@@ -5,17 +5,9 @@ import dev.minidynamo.server.config.CommandException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
 
 /** The standard output as a buffered stream that throws its errors, unlike {@link System#out}. */
 final class StandardOutput extends OutputStream {
-
-    /** The bits of a Unix file mode that give the type, and the types of a pipe and a socket. */
-    private static final int TYPE_BITS = 0xF000;
-
-    private static final Set<Integer> PIPE_TYPES = Set.of(0x1000, 0xC000);
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -30,20 +22,11 @@ final class StandardOutput extends OutputStream {
      * {@code head} does, wants no more; all other errors are thrown as a {@link CommandException}.
      */
     static int statusAfterError() {
-        if (isPipe()) {
+        if (OutputPipe.exists()) {
             return AbstractClientCommand.FAILED;
         }
         throw new CommandException(
                 AbstractClientCommand.FAILED, "the standard output could not be written.");
-    }
-
-    private static boolean isPipe() {
-        try {
-            int mode = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode");
-            return PIPE_TYPES.contains(mode & TYPE_BITS);
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException noUnix) {
-            return false;
-        }
     }
 
     @Override

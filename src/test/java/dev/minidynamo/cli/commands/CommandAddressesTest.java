@@ -57,6 +57,28 @@ class CommandAddressesTest extends CommandLineFixture {
     }
 
     @Test
+    void aReadThatGets503GoesOnAtTheNextAddressButAWriteDoesNot() throws IOException {
+        try (KeyValueStub cutOff = new KeyValueStub(_ -> 503);
+                KeyValueStub other = new KeyValueStub(_ -> 0)) {
+            String urls = "--url=" + cutOff.uri() + "," + other.uri();
+            other.values().put("/kv?key=lamp", new byte[] {'1'});
+
+            assertThat(run("put", urls, "lamp", "2")).isEqualTo(1);
+            assertThat(other.requests()).isZero();
+            assertThat(run("get", "--json", urls, "lamp")).isZero();
+            assertThat(out.toString()).contains(other.uri().toString());
+        }
+    }
+
+    @Test
+    void aReadReportsThe503IfTheOtherAddressDoesNotAnswer() throws IOException {
+        try (KeyValueStub cutOff = new KeyValueStub(_ -> 503)) {
+            assertThat(run("get", "--url=" + cutOff.uri() + ",127.0.0.1:1", "lamp")).isEqualTo(1);
+        }
+        assertThat(err.toString()).contains("answered 503");
+    }
+
+    @Test
     void aNodeThatAnswersNobodyIsNotCalledUp() throws IOException {
         try (KeyValueStub n1 = node("n1", false)) {
             assertThat(run("status", "--url=" + n1.uri())).isEqualTo(1);

@@ -7,9 +7,14 @@ import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,11 +55,36 @@ class WaitingIT {
             cluster.await("a client waits", () -> cluster.metric(WAITING) == 1);
             cluster.put("n1", "chat/2", "again");
             assertThat(waiting.join().body()).contains("Hello", "again");
+
+            aRequestLeavesAPausedNode(cluster);
         }
     }
 
+    /** The dashboard would bear the silence of the node for two minutes. */
+    private static void aRequestLeavesAPausedNode(RealCluster cluster) {
+        cluster.await("nobody waits", () -> cluster.metric(WAITING) == 0);
+        String url = cluster.dashboardUrl() + "/kv/lamp?wait=60&timeout=60000";
+        CompletableFuture<HttpResponse<String>> waiting =
+                CompletableFuture.supplyAsync(
+                        () -> cluster.send("GET", url, null), Thread::startVirtualThread);
+        cluster.await("a client waits", () -> cluster.metric(WAITING) >= 1);
+        String holder =
+                cluster.ids().stream()
+                        .filter(id -> cluster.metric(WAITING, List.of(id)) == 1)
+                        .findFirst()
+                        .orElseThrow();
+
+        cluster.pause(holder);
+        String writer = holder.equals("n2") ? "n3" : "n2";
+        cluster.await("the write succeeds", () -> cluster.put(writer, "lamp", "on") == 204);
+
+        assertThat(waiting).succeedsWithin(Duration.ofSeconds(45));
+        assertThat(waiting.join().body()).isEqualTo("on");
+        cluster.resume(holder);
+    }
+
     @Test
-    void theCommandsPrintEachStateAndOutliveTheirNode() {
+    void theCommandsPrintEachStateAndOutliveTheirNode() throws IOException {
         try (RealCluster cluster = RealCluster.hosted(3).start()) {
             String urls = "--url=" + cluster.url("n1") + "," + cluster.url("n2");
             List<RealProcess> commands =
@@ -82,6 +112,28 @@ class WaitingIT {
             } finally {
                 commands.forEach(RealProcess::terminate);
             }
+            aScriptReadsOneLineOfJsonAndEnds(cluster, urls);
+        }
+    }
+
+    /** The key does not change again, so the command has no write that could fail. */
+    private static void aScriptReadsOneLineOfJsonAndEnds(RealCluster cluster, String urls)
+            throws IOException {
+        List<String> command = new ArrayList<>(List.of(RealProcess.java()));
+        command.addAll(ClusterPlan.JVM_FLAGS);
+        command.addAll(RealProcess.unpacked());
+        command.addAll(List.of("get", "chat/2", "--watch", "--json", urls));
+        Process watch = RealProcess.builder(command).redirectError(Redirect.DISCARD).start();
+        try {
+            try (BufferedReader pipe = watch.inputReader()) {
+                assertThat(pipe.readLine()).startsWith("{\"found\":true,").endsWith("}");
+            }
+            if (OS.LINUX.isCurrentOs()) {
+                cluster.await("the command ends", () -> !watch.isAlive());
+                assertThat(watch.exitValue()).isEqualTo(1);
+            }
+        } finally {
+            watch.destroy();
         }
     }
 
