@@ -90,6 +90,30 @@ class ExamplesIT {
             console.log("put " + puts.length); // prints: put 40
             """;
 
+    /**
+     * Follows the chat of the recipes through a burst of ten pages, one more message, a lost
+     * connection and a 503.
+     */
+    private static final String LONG_CHAT =
+            """
+            async function say(first, count) {
+              const line = (_, i) => JSON.stringify({ key: `chat/${20000 + first + i}`, value: `message ${first + i}` });
+              const body = Array.from({ length: count }, line).join("");
+              while (!(await fetch(`${store}?timeout=30000`, { method: "POST", body })).ok);
+            }
+            const states = follow(`${store}?prefix=chat/&reverse=true&values=true`);
+            await states.next();
+            await say(1, 1000);
+            await addMessages((await states.next()).value);
+            console.log("messages " + messages.size); // prints: messages 1001
+            await say(1001, 1);
+            const realFetch = globalThis.fetch;
+            const faults = [() => Promise.reject(new TypeError()), async () => new Response("", { status: 503 })];
+            globalThis.fetch = (...request) => (faults.shift() ?? realFetch)(...request);
+            await addMessages((await states.next()).value);
+            console.log(messages.get("chat/21001")); // prints: message 1001
+            """;
+
     private static HttpServer shop;
     private static RealCluster cluster;
 
@@ -219,7 +243,7 @@ class ExamplesIT {
 
     @Test
     void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
-        String source = PATIENT_RECIPES + recipes("js") + PARALLEL_RECIPES;
+        String source = PATIENT_RECIPES + recipes("js") + PARALLEL_RECIPES + LONG_CHAT;
         Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
         printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
     }
