@@ -22,6 +22,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.PlanStep.Fault;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -57,6 +58,9 @@ public final class OperatorPlanGenerator {
 
     /** Long enough for a copy of the cluster to start, delete a key, and remove its tombstone. */
     private static final long FORK_MILLIS = SimNodeOptions.GRACE_MILLIS + 16_000;
+
+    /** How long a node is down while it gets an empty disk. */
+    private static final long RESTART_MILLIS = 100;
 
     private enum Action {
         /** Starts a new cluster. */
@@ -167,7 +171,7 @@ public final class OperatorPlanGenerator {
 
     private SimClusterSpec start() {
         for (int node = 0; node < nodes; node++) {
-            fault(delay(), LATE_START, node, 0, 0, 0);
+            startLate(delay(), node);
         }
         return finish(0, MAX_DELAY_MILLIS);
     }
@@ -188,7 +192,7 @@ public final class OperatorPlanGenerator {
         long oldOnesMillis = delay();
         for (int node = 0; node < nodes; node++) {
             long millis = newOnesFirst ? (node < first ? oldOnesMillis : 0) : delay();
-            fault(at - 1, KILL, node, 0, millis + random.nextInt(1_000), 0);
+            killFor(at - 1, node, millis + random.nextInt(1_000));
         }
         strictHolds = !mayStartAlone(all, first);
         return finish(at, at + MAX_DELAY_MILLIS);
@@ -222,10 +226,10 @@ public final class OperatorPlanGenerator {
         SimClusterSpec spec = spec(at + 20_000);
         int replaced = random.nextInt(3);
         steps.add(new PlanStep.Members(SETTLED_MILLIS, 0b1111));
-        fault(at, WIPE, replaced, 0, 100, 0);
+        restartWithEmptyDisk(at, replaced);
         int down = (replaced + 1 + random.nextInt(2)) % 3;
-        fault(at, KILL, down, 0, delay(), 0);
-        fault(at, CUT, 3, 3 - replaced - down, delay(), 0);
+        killFor(at, down, delay());
+        cutFor(at, 3, 3 - replaced - down, delay());
         ClientRequestGenerator requests =
                 new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
         for (int key = 0; key < keys; key++) {
@@ -245,9 +249,9 @@ public final class OperatorPlanGenerator {
                     default -> random.nextInt(1 << nodes);
                 };
         long at = SETTLED_MILLIS + random.nextInt(4_000);
-        fault(at, WRONG_FILE, node, 0, 3_000 + delay(), members | 1L << node);
+        useFileFor(at, node, 3_000 + delay(), members | 1L << node);
         if (w > 1 && random.nextInt(3) == 0) { // on a new machine
-            fault(at, WIPE, node, 0, 100, 0);
+            restartWithEmptyDisk(at, node);
             strictHolds = false; // It takes itself for a new cluster until it meets the others.
         }
         if (random.nextInt(2) == 0) {
@@ -265,15 +269,13 @@ public final class OperatorPlanGenerator {
         long down = 100L + random.nextInt(5_000);
         long connected = at + down + random.nextInt(8_000);
         SimClusterSpec spec = spec(connected + 20_000);
-        fault(
-                SETTLED_MILLIS,
-                random.nextInt(2) == 0 ? KILL : ISOLATE,
-                dead,
-                0,
-                spec.activeMillis(),
-                0);
-        fault(at, KILL, restarted, 0, down, 0);
-        fault(at, ISOLATE, restarted, 0, connected - at, 0);
+        if (random.nextInt(2) == 0) {
+            killFor(SETTLED_MILLIS, dead, spec.activeMillis());
+        } else {
+            isolateFor(SETTLED_MILLIS, dead, spec.activeMillis());
+        }
+        killFor(at, restarted, down);
+        isolateFor(at, restarted, connected - at);
         ClientRequestGenerator requests =
                 new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
         for (int key = 0; key < keys; key++) {
@@ -293,9 +295,9 @@ public final class OperatorPlanGenerator {
         int informed = nodes - cutOff - restored;
         long at = SETTLED_MILLIS + 4_000 + random.nextInt(4_000);
         long connected = at + random.nextInt(9_000);
-        fault(SETTLED_MILLIS, ISOLATE, cutOff, 0, at - SETTLED_MILLIS, 0);
-        fault(SETTLED_MILLIS, anyBackup(), restored, 0, at - SETTLED_MILLIS, 0);
-        fault(at, ISOLATE, informed, 0, connected - at, 0);
+        isolateFor(SETTLED_MILLIS, cutOff, at - SETTLED_MILLIS);
+        backUpAndRestore(anyBackup(), restored, SETTLED_MILLIS, at);
+        isolateFor(at, informed, connected - at);
         SimClusterSpec spec = spec(connected + 3_000);
         ClientRequestGenerator requests =
                 new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
@@ -308,12 +310,12 @@ public final class OperatorPlanGenerator {
         long copied = random.nextInt(2 * (int) SETTLED_MILLIS);
         long at = copied + 1_000 + delay() + delay();
         int node = random.nextInt(nodes);
-        fault(copied, anyBackup(), node, 0, at - copied, 0);
+        backUpAndRestore(anyBackup(), node, copied, at);
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
             strictHolds = false; // Nobody remembers that the node had more data (P13).
         } else if (random.nextInt(2) == 0) {
-            fault(at - 1, CUT, node, another(node), delay(), 0);
+            cutFor(at - 1, node, another(node), delay());
         }
         strictHolds &= w > 1;
         return finish(at, at + MAX_DELAY_MILLIS);
@@ -326,9 +328,9 @@ public final class OperatorPlanGenerator {
         for (int node = 0; node < nodes; node++) {
             if (node == first || (backup == MANUAL_BACKUP && random.nextInt(3) == 0)) {
                 long copied = SETTLED_MILLIS + random.nextInt((int) (at - SETTLED_MILLIS + 1));
-                fault(copied, backup, node, 0, at - copied, 0);
+                backUpAndRestore(backup, node, copied, at);
             } else {
-                fault(at, WIPE, node, 0, 100, 0);
+                restartWithEmptyDisk(at, node);
             }
         }
         restartAll(at - 1);
@@ -341,7 +343,8 @@ public final class OperatorPlanGenerator {
     private SimClusterSpec restoreLate(FaultKind kind, long minAgeMillis) {
         long copied = SETTLED_MILLIS + delay();
         long at = copied + minAgeMillis + random.nextInt(MAX_DELAY_MILLIS);
-        fault(copied, kind, random.nextInt(nodes), 0, at - copied, random.nextInt(4));
+        backUpAndRestore(
+                kind, random.nextInt(nodes), copied, at, /* forkOptions= */ random.nextInt(4));
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
             strictHolds = false; // Nobody remembers that the node had more data (P13).
@@ -384,9 +387,9 @@ public final class OperatorPlanGenerator {
     /** Gives nodes the folders of one copy, which has removed a tombstone; returns the time. */
     private long restoreFromFork(int... restored) {
         long at = SETTLED_MILLIS + FORK_MILLIS + random.nextInt(MAX_DELAY_MILLIS);
-        int deletes = 2 + random.nextInt(2);
+        int forkOptions = 2 + random.nextInt(2);
         for (int node : restored) {
-            fault(SETTLED_MILLIS, FORKED_FOLDER, node, 0, at - SETTLED_MILLIS, deletes);
+            backUpAndRestore(FORKED_FOLDER, node, SETTLED_MILLIS, at, forkOptions);
         }
         strictHolds = false;
         return at;
@@ -408,9 +411,9 @@ public final class OperatorPlanGenerator {
         long millis = 5_000 + delay();
         for (int node = 0; node < nodes; node++) {
             if (node < listed) {
-                fault(at, WRONG_FILE, node, 0, millis, (1L << listed) - 1);
+                useFileFor(at, node, millis, (1L << listed) - 1);
             } else {
-                fault(at, KILL, node, 0, millis, 0);
+                killFor(at, node, millis);
             }
         }
         return finish(at, at + millis + 5_000);
@@ -418,7 +421,7 @@ public final class OperatorPlanGenerator {
 
     private SimClusterSpec deleteFolder() {
         long at = SETTLED_MILLIS + delay();
-        fault(at, FOLDER_DELETED, random.nextInt(nodes), 0, 0, 0);
+        deleteFolderOf(at, random.nextInt(nodes));
         strictHolds = w > 1;
         return finish(at, at + MAX_DELAY_MILLIS);
     }
@@ -434,7 +437,7 @@ public final class OperatorPlanGenerator {
     /** Stops all nodes, and starts them in any order. */
     private void restartAll(long atMillis) {
         for (int node = 0; node < nodes; node++) {
-            fault(atMillis, KILL, node, 0, 300 + delay(), 0);
+            killFor(atMillis, node, 300 + delay());
         }
     }
 
@@ -457,7 +460,10 @@ public final class OperatorPlanGenerator {
             int node = random.nextInt(nodes);
             FaultKind kind = kinds[random.nextInt(kinds.length)];
             long at = SETTLED_MILLIS + random.nextInt((int) (endMillis - SETTLED_MILLIS));
-            fault(at, kind, node, another(node), 100L + random.nextInt(4_000), random.nextInt(50));
+            int other = another(node);
+            long millis = 100L + random.nextInt(4_000);
+            int amount = random.nextInt(50);
+            add(new Fault(at, kind, node, other, millis, amount));
         }
         ClientRequestGenerator requests =
                 new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
@@ -484,13 +490,56 @@ public final class OperatorPlanGenerator {
                 sizes);
     }
 
-    private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {
-        if (faultKinds.contains(kind)) {
-            steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount));
-        }
-    }
-
     private int another(int node) {
         return (node + 1 + random.nextInt(nodes - 1)) % nodes;
+    }
+
+    // ---- the faults, each of which begins at the time "at"
+
+    private void startLate(long at, int node) {
+        add(new Fault(at, LATE_START, node, 0, 0, 0));
+    }
+
+    private void killFor(long at, int node, long millis) {
+        add(new Fault(at, KILL, node, 0, millis, 0));
+    }
+
+    private void isolateFor(long at, int node, long millis) {
+        add(new Fault(at, ISOLATE, node, 0, millis, 0));
+    }
+
+    private void cutFor(long at, int node, int other, long millis) {
+        add(new Fault(at, CUT, node, other, millis, 0));
+    }
+
+    private void restartWithEmptyDisk(long at, int node) {
+        add(new Fault(at, WIPE, node, 0, RESTART_MILLIS, 0));
+    }
+
+    private void deleteFolderOf(long at, int node) {
+        add(new Fault(at, FOLDER_DELETED, node, 0, 0, 0));
+    }
+
+    /** Gives a node a {@code nodes.json} with these members, which are given as a bit mask. */
+    private void useFileFor(long at, int node, long millis, long members) {
+        add(new Fault(at, WRONG_FILE, node, 0, millis, members));
+    }
+
+    private void backUpAndRestore(FaultKind kind, int node, long at, long restoredAt) {
+        backUpAndRestore(kind, node, at, restoredAt, /* forkOptions= */ 0);
+    }
+
+    /**
+     * @param forkOptions the bits that {@link FaultKind#FORKED_FOLDER} describes
+     */
+    private void backUpAndRestore(
+            FaultKind kind, int node, long at, long restoredAt, int forkOptions) {
+        add(new Fault(at, kind, node, 0, restoredAt - at, forkOptions));
+    }
+
+    private void add(Fault fault) {
+        if (faultKinds.contains(fault.kind())) {
+            steps.add(fault);
+        }
     }
 }
