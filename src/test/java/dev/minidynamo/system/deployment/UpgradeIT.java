@@ -477,7 +477,7 @@ class UpgradeIT {
         assertThat(reverse.body()).contains("n2 and n3 must be upgraded");
     }
 
-    /** It refuses {@code wait}, so the command asks again and again. */
+    /** Releases before the thirteenth refuse {@code wait}, so the command polls them. */
     private static void anOlderNodeIsWatched(RealCluster cluster) {
         RealProcess watch =
                 RealProcess.startFast(

@@ -39,10 +39,13 @@ public enum ReleasedJar {
     ELEVENTH("9f0f97fb", "target", "-Dexec.skip=true"),
 
     /** With ranges of keys; the last one without complete lists. */
-    TWELFTH("22ec3ac8", "target", "-Dexec.skip=true");
+    TWELFTH("22ec3ac8", "target", "-Dexec.skip=true"),
+
+    /** With complete lists and long polling. */
+    THIRTEENTH("4f0ecfd5", "target", "-Dexec.skip=true");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = TWELFTH;
+    public static final ReleasedJar LAST = THIRTEENTH;
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
