@@ -99,7 +99,11 @@ class ExamplesIT {
             async function say(first, count) {
               const line = (_, i) => JSON.stringify({ key: `chat/${20000 + first + i}`, value: `message ${first + i}` });
               const body = Array.from({ length: count }, line).join("");
-              while (!(await fetch(`${store}?timeout=30000`, { method: "POST", body })).ok);
+              for (let stored = false; !stored; ) {
+                const response = await fetch(`${store}?timeout=30000`, { method: "POST", body });
+                await response.text(); // an unread body can keep Node from ending
+                stored = response.ok;
+              }
             }
             const states = follow(`${store}?prefix=chat/&reverse=true&values=true`);
             await states.next();
