@@ -8,6 +8,7 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.TimestampGuard;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
@@ -72,28 +73,20 @@ class StoreConfiguration {
      * that cannot be delivered moves to the store. The node closes it.
      */
     @Bean(destroyMethod = "")
-    HintManager hintManager(
-            Ring ring,
-            WalStore store,
-            LocalOrRemoteTransport transport,
-            FailureDetector failureDetector) {
+    HintManager hintManager(NodeContext nodeContext, WalStore store) {
         return loop.await((opened, failed) ->
-                assembly.openHintManager(
-                        ring, store, transport, failureDetector, opened, failed::accept));
+                assembly.openHintManager(nodeContext, store, opened, failed::accept));
     }
 
     /** Compares this node's copies with those of other nodes, by Merkle trees (Dynamo §4.7). */
     @Bean
     AntiEntropyScheduler antiEntropyScheduler(
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
             MerkleTree merkleTree,
-            CatchUpManager catchUpManager,
-            LocalOrRemoteTransport transport,
-            FailureDetector failureDetector) {
+            CatchUpManager catchUpManager) {
         return loop.call(() ->
-                assembly.antiEntropyScheduler(
-                        ring, store, merkleTree, catchUpManager, transport, failureDetector));
+                assembly.antiEntropyScheduler(nodeContext, store, merkleTree, catchUpManager));
     }
 
     /**
@@ -101,41 +94,41 @@ class StoreConfiguration {
      * and every hint manager through the transport, also those of its own node.
      */
     @Bean
-    QuorumCoordinator quorumCoordinator(
-            Ring ring,
-            LocalOrRemoteTransport transport,
-            FailureDetector failureDetector,
-            TimestampGuard timestampGuard) {
-        return loop.call(
-                () -> assembly.quorumCoordinator(ring, transport, failureDetector, timestampGuard));
+    QuorumCoordinator quorumCoordinator(NodeContext nodeContext, TimestampGuard timestampGuard) {
+        return loop.call(() -> assembly.quorumCoordinator(nodeContext, timestampGuard));
     }
 
     /** Starts and stops the parts, and holds the handler that passes requests to them. */
     @Bean
     Node node(
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
             HintManager hintManager,
             CatchUpManager catchUpManager,
             AntiEntropyScheduler antiEntropyScheduler,
             QuorumCoordinator quorumCoordinator,
             LocalOrRemoteTransport transport,
-            FailureDetector failureDetector,
             TimestampGuard timestampGuard) {
         return loop.call(() ->
                 assembly.node(
-                        ring,
+                        nodeContext,
                         store,
                         hintManager,
                         catchUpManager,
                         antiEntropyScheduler,
                         quorumCoordinator,
                         transport,
-                        failureDetector,
                         timestampGuard));
     }
 
     // ---- what the five parts share
+
+    /** Carries the node's id, its ring, clock, scheduler, transport and failure detector. */
+    @Bean
+    NodeContext nodeContext(
+            Ring ring, LocalOrRemoteTransport transport, FailureDetector failureDetector) {
+        return assembly.nodeContext(ring, transport, failureDetector);
+    }
 
     /** Sends a request to any node of the ring: to a peer by HTTP, to this node by a call. */
     @Bean
@@ -162,22 +155,19 @@ class StoreConfiguration {
      */
     @Bean
     CatchUpManager catchUpManager(
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
             MerkleTree merkleTree,
-            HintManager hintManager,
-            LocalOrRemoteTransport transport,
-            FailureDetector failureDetector) {
-        return loop.call(() ->
-                assembly.catchUpManager(
-                        ring, store, merkleTree, hintManager, transport, failureDetector));
+            HintManager hintManager) {
+        return loop.call(
+                () -> assembly.catchUpManager(nodeContext, store, merkleTree, hintManager));
     }
 
     /**
      * Assigns the versions of writes. It keeps a bound in the store, so that they never go back.
      */
     @Bean
-    TimestampGuard timestampGuard(WalStore store, FailureDetector failureDetector) {
-        return loop.call(() -> assembly.timestampGuard(store, failureDetector));
+    TimestampGuard timestampGuard(NodeContext nodeContext, WalStore store) {
+        return loop.call(() -> assembly.timestampGuard(nodeContext, store));
     }
 }

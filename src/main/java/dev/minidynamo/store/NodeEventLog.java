@@ -3,6 +3,7 @@ package dev.minidynamo.store;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -11,7 +12,7 @@ import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.SetAsideStatus;
@@ -50,7 +51,8 @@ public final class NodeEventLog {
     private final FailureDetector failureDetector;
     private final RingChangeCoordinator ringChanges;
     private final NodeProblemMonitor problemMonitor;
-    private final NodeEnvironment environment;
+    private final Clock clock;
+    private final Scheduler scheduler;
 
     private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
 
@@ -71,25 +73,17 @@ public final class NodeEventLog {
     private Consumer<String> setAsideListener = _ -> {};
     private Consumer<String> fileListener = _ -> {};
 
-    NodeEventLog(
-            WalStore store,
-            HintManager hintManager,
-            CatchUpManager catchUp,
-            AntiEntropyScheduler antiEntropy,
-            QuorumCoordinator coordinator,
-            FailureDetector failureDetector,
-            RingChangeCoordinator ringChanges,
-            NodeProblemMonitor problemMonitor,
-            NodeEnvironment environment) {
-        this.store = store;
-        this.hintManager = hintManager;
-        this.catchUp = catchUp;
-        this.antiEntropy = antiEntropy;
-        this.coordinator = coordinator;
-        this.failureDetector = failureDetector;
-        this.ringChanges = ringChanges;
+    NodeEventLog(NodeContext nodeContext, NodeParts parts, NodeProblemMonitor problemMonitor) {
+        this.store = parts.store();
+        this.hintManager = parts.hints();
+        this.catchUp = parts.catchUp();
+        this.antiEntropy = parts.antiEntropy();
+        this.coordinator = parts.coordinator();
+        this.failureDetector = nodeContext.failureDetector();
+        this.ringChanges = parts.ringChanges();
         this.problemMonitor = problemMonitor;
-        this.environment = environment;
+        this.clock = nodeContext.clock();
+        this.scheduler = nodeContext.scheduler();
     }
 
     List<NodeEvent> events() {
@@ -108,7 +102,7 @@ public final class NodeEventLog {
         if (events.size() == MAX_EVENTS) {
             events.remove();
         }
-        events.add(new NodeEvent(++sequence, environment.clock().wallMillis(), kind, text));
+        events.add(new NodeEvent(++sequence, clock.wallMillis(), kind, text));
     }
 
     void start() {
@@ -119,7 +113,7 @@ public final class NodeEventLog {
         failureDetector.onChange(this::peerChanged);
         hintManager.onLoss(this::hintLost);
         problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
-        timer = environment.scheduler().every(PERIOD_MILLIS, this::poll);
+        timer = scheduler.every(PERIOD_MILLIS, this::poll);
     }
 
     void stop() {

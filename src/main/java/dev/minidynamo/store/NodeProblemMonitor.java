@@ -3,6 +3,7 @@ package dev.minidynamo.store;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintStatus;
@@ -62,29 +63,18 @@ public final class NodeProblemMonitor {
      */
     private record Failure(NodeProblem problem, long progress, long sinceMillis, boolean lasts) {}
 
-    NodeProblemMonitor(
-            NodeId self,
-            Ring ring,
-            WalStore store,
-            CatchUpManager catchUp,
-            AntiEntropyScheduler antiEntropy,
-            FailureDetector failureDetector,
-            TimestampGuard timestampGuard,
-            RingChangeCoordinator ringChanges,
-            MemberAddresses addresses,
-            TombstoneReaper reaper,
-            Clock clock) {
-        this.self = self;
-        this.ring = ring;
-        this.store = store;
-        this.catchUp = catchUp;
-        this.antiEntropy = antiEntropy;
-        this.failureDetector = failureDetector;
-        this.timestampGuard = timestampGuard;
-        this.ringChanges = ringChanges;
-        this.addresses = addresses;
-        this.reaper = reaper;
-        this.clock = clock;
+    NodeProblemMonitor(NodeContext nodeContext, NodeParts parts) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
+        this.store = parts.store();
+        this.catchUp = parts.catchUp();
+        this.antiEntropy = parts.antiEntropy();
+        this.failureDetector = nodeContext.failureDetector();
+        this.timestampGuard = parts.timestampGuard();
+        this.ringChanges = parts.ringChanges();
+        this.addresses = parts.gossip().addresses();
+        this.reaper = parts.reaper();
+        this.clock = nodeContext.clock();
     }
 
     /** Calls {@code began} once when a problem is found, and {@code ended} when it is over. */

@@ -2,6 +2,7 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
@@ -36,27 +37,17 @@ final class NodeRequestHandler implements RequestHandler {
     private final FailureDetector failureDetector;
     private final Clock clock;
 
-    NodeRequestHandler(
-            Ring ring,
-            Replica replica,
-            QuorumCoordinator coordinator,
-            CatchUpManager catchUp,
-            AntiEntropyScheduler antiEntropy,
-            TombstoneReaper reaper,
-            RingGossip gossip,
-            RingChangeCoordinator ringChanges,
-            FailureDetector failureDetector,
-            Clock clock) {
-        this.ring = ring;
+    NodeRequestHandler(NodeContext nodeContext, NodeParts parts, Replica replica) {
+        this.ring = nodeContext.ring();
         this.replica = replica;
-        this.coordinator = coordinator;
-        this.catchUp = catchUp;
-        this.antiEntropy = antiEntropy;
-        this.reaper = reaper;
-        this.gossip = gossip;
-        this.ringChanges = ringChanges;
-        this.failureDetector = failureDetector;
-        this.clock = clock;
+        this.coordinator = parts.coordinator();
+        this.catchUp = parts.catchUp();
+        this.antiEntropy = parts.antiEntropy();
+        this.reaper = parts.reaper();
+        this.gossip = parts.gossip();
+        this.ringChanges = parts.ringChanges();
+        this.failureDetector = nodeContext.failureDetector();
+        this.clock = nodeContext.clock();
     }
 
     /**

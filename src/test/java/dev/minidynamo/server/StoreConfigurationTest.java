@@ -5,13 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.store.LocalOrRemoteTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
@@ -89,20 +88,10 @@ class StoreConfigurationTest {
 
         @Bean(destroyMethod = "")
         @Primary
-        HintManager pausedHints(
-                Ring ring,
-                WalStore store,
-                LocalOrRemoteTransport transport,
-                FailureDetector failureDetector) {
+        HintManager pausedHints(NodeContext nodeContext, WalStore store) {
             HintManager hints =
                     loop.await((opened, failed) ->
-                            assembly.openHintManager(
-                                    ring,
-                                    store,
-                                    transport,
-                                    failureDetector,
-                                    opened,
-                                    failed::accept));
+                            assembly.openHintManager(nodeContext, store, opened, failed::accept));
             loop.run(() -> hints.setPaused(true));
             return hints;
         }
@@ -110,30 +99,19 @@ class StoreConfigurationTest {
         @Bean
         @Primary
         AntiEntropyScheduler disabledAntiEntropy(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                CatchUpManager catchUp,
-                LocalOrRemoteTransport transport,
-                FailureDetector failureDetector) {
+                NodeContext nodeContext, WalStore store, MerkleTree tree, CatchUpManager catchUp) {
             AntiEntropyScheduler antiEntropy =
-                    loop.call(() ->
-                            assembly.antiEntropyScheduler(
-                                    ring, store, tree, catchUp, transport, failureDetector));
+                    loop.call(
+                            () -> assembly.antiEntropyScheduler(nodeContext, store, tree, catchUp));
             loop.run(() -> antiEntropy.setEnabled(false));
             return antiEntropy;
         }
 
         @Bean
         @Primary
-        QuorumCoordinator coordinatorWithAnotherWriter(
-                Ring ring,
-                LocalOrRemoteTransport transport,
-                FailureDetector failureDetector,
-                Clock clock) {
+        QuorumCoordinator coordinatorWithAnotherWriter(NodeContext nodeContext, Clock clock) {
             VersionSource versions = new ExactVersionSource(new NodeId("replaced"), clock);
-            return loop.call(
-                    () -> assembly.quorumCoordinator(ring, transport, failureDetector, versions));
+            return loop.call(() -> assembly.quorumCoordinator(nodeContext, versions));
         }
     }
 
@@ -196,10 +174,15 @@ class StoreConfigurationTest {
     void actuatorShowsFromWhichBeansTheNodeIsBuilt() {
         assertThat(mvc.get().uri("/actuator/beans"))
                 .bodyJson()
+                .extractingPath("$..beans.nodeContext.dependencies[*]")
+                .asArray()
+                .contains("ringWithAnotherZone");
+        assertThat(mvc.get().uri("/actuator/beans"))
+                .bodyJson()
                 .extractingPath("$..beans.node.dependencies[*]")
                 .asArray()
                 .contains(
-                        "ringWithAnotherZone",
+                        "nodeContext",
                         "storeWithAValue",
                         "pausedHints",
                         "disabledAntiEntropy",

@@ -15,6 +15,7 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.replication.ReplicationController;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
@@ -181,13 +182,9 @@ public final class TestNode implements AutoCloseable {
         transport.connect(config, identity, faults);
         coordinator =
                 new QuorumCoordinator(
-                        self,
-                        ring,
-                        this::send,
-                        failureDetector(clock),
+                        new NodeContext(
+                                self, ring, clock, loop, this::send, failureDetector(clock)),
                         new ExactVersionSource(self, clock, hlc),
-                        clock,
-                        loop,
                         new SplittableRandom(),
                         CoordinatorOptions.of(64 << 20));
         String address = config.member(self).address();

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
@@ -53,20 +54,14 @@ public final class AntiEntropyHandler {
     private final Map<NodeId, Long> cellsSent = new TreeMap<>();
 
     AntiEntropyHandler(
-            NodeId self,
-            WalStore store,
-            MerkleTree tree,
-            FailureDetector failureDetector,
-            CatchUpManager catchUp,
-            Scheduler scheduler,
-            Clock clock) {
-        this.self = self;
+            NodeContext nodeContext, WalStore store, MerkleTree tree, CatchUpManager catchUp) {
+        this.self = nodeContext.self();
         this.store = store;
         this.tree = tree;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
         this.catchUp = catchUp;
-        this.scheduler = scheduler;
-        this.clock = clock;
+        this.scheduler = nodeContext.scheduler();
+        this.clock = nodeContext.clock();
     }
 
     long cellsSentTo(NodeId peer) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Horizon;
@@ -61,10 +62,8 @@ final class CatchUpLoop {
     private boolean mayHaveLostRings;
 
     CatchUpLoop(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
-            Scheduler scheduler,
             NodeStateTracker node,
             PartitionStateTracker partitions,
             FolderHistoryCheck history,
@@ -72,11 +71,11 @@ final class CatchUpLoop {
             PartitionComparer comparer,
             PartitionTransfer transfer,
             PeerRingChangePoller ringChangePoller) {
-        this.self = self;
-        this.ring = ring;
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.store = store;
         this.horizon = store.horizon();
-        this.scheduler = scheduler;
+        this.scheduler = nodeContext.scheduler();
         this.node = node;
         this.partitions = partitions;
         this.history = history;

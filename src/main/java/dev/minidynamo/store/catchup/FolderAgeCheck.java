@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
@@ -43,12 +44,11 @@ final class FolderAgeCheck {
     /** The time at which the first peer answered, or null. */
     private @Nullable Long firstAnswerMillis;
 
-    FolderAgeCheck(
-            NodeId self, Ring ring, WalStore store, FailureDetector failureDetector, Clock clock) {
-        this.self = self;
-        this.ring = ring;
-        this.failureDetector = failureDetector;
-        this.clock = clock;
+    FolderAgeCheck(NodeContext nodeContext, WalStore store) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
+        this.failureDetector = nodeContext.failureDetector();
+        this.clock = nodeContext.clock();
         this.isBackup = store.restored();
         this.watermarkAtStart = store.watermark();
         this.startedMillis = clock.monotonicMillis();

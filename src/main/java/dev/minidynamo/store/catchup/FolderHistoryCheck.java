@@ -1,10 +1,10 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
@@ -60,23 +60,21 @@ public final class FolderHistoryCheck {
     private boolean holdsOlderCell;
 
     FolderHistoryCheck(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             PurgeHorizon horizon,
             NodeStateTracker node,
             OutdatedCellDropper dropper,
             BackgroundRequests requests,
-            FailureDetector failureDetector,
-            NodeEnvironment environment) {
-        this.self = self;
-        this.ring = ring;
+            Consumer<String> fatal) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.horizon = horizon;
         this.node = node;
         this.dropper = dropper;
         this.requests = requests;
-        this.failureDetector = failureDetector;
-        this.clock = environment.clock();
-        this.fatal = environment.fatal();
+        this.failureDetector = nodeContext.failureDetector();
+        this.clock = nodeContext.clock();
+        this.fatal = fatal;
         this.askedMillis = clock.monotonicMillis();
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.DroppableCells;
 import dev.minidynamo.store.merkle.DiskReadPacer;
@@ -77,18 +78,15 @@ final class OutdatedCellDropper {
     long dropped;
 
     OutdatedCellDropper(
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
-            Supplier<List<? extends DroppableCells>> hints,
-            FailureDetector failureDetector,
-            Scheduler scheduler,
-            Clock clock) {
-        this.ring = ring;
+            Supplier<List<? extends DroppableCells>> hints) {
+        this.ring = nodeContext.ring();
         this.store = store;
         this.hints = hints;
-        this.failureDetector = failureDetector;
-        this.scheduler = scheduler;
-        this.clock = clock;
+        this.failureDetector = nodeContext.failureDetector();
+        this.scheduler = nodeContext.scheduler();
+        this.clock = nodeContext.clock();
         this.horizon = store.horizon();
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.DiskReadPacer;
@@ -59,23 +60,19 @@ final class OwnershipHandoff {
     long handedOver;
 
     OwnershipHandoff(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
             MerkleTree tree,
             BackgroundRequests requests,
-            FailureDetector failureDetector,
-            Scheduler scheduler,
-            Clock clock,
             int maxKeysPerSecond) {
-        this.self = self;
-        this.ring = ring;
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.store = store;
         this.tree = tree;
         this.requests = requests;
-        this.failureDetector = failureDetector;
-        this.scheduler = scheduler;
-        this.clock = clock;
+        this.failureDetector = nodeContext.failureDetector();
+        this.scheduler = nodeContext.scheduler();
+        this.clock = nodeContext.clock();
         this.maxKeysPerSecond = maxKeysPerSecond;
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.MerkleTree;
@@ -35,20 +36,18 @@ final class PeerRingChangePoller {
     private boolean asking;
 
     PeerRingChangePoller(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             MerkleTree tree,
             PartitionStateTracker partitions,
             UnfinishedRingChanges earlierRings,
-            BackgroundRequests requests,
-            FailureDetector failureDetector) {
-        this.self = self;
-        this.ring = ring;
+            BackgroundRequests requests) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.tree = tree;
         this.partitions = partitions;
         this.earlierRings = earlierRings;
         this.requests = requests;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
     }
 
     void ringChanged() {

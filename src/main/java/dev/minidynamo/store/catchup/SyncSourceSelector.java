@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.merkle.PartitionSync.PeerResult;
@@ -40,11 +41,10 @@ final class SyncSourceSelector {
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
-    SyncSourceSelector(
-            NodeId self, Ring ring, FailureDetector failureDetector, NodeStateTracker node) {
-        this.self = self;
-        this.ring = ring;
-        this.failureDetector = failureDetector;
+    SyncSourceSelector(NodeContext nodeContext, NodeStateTracker node) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
+        this.failureDetector = nodeContext.failureDetector();
         this.node = node;
     }
 

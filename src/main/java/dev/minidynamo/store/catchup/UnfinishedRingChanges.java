@@ -1,5 +1,6 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -55,10 +56,10 @@ final class UnfinishedRingChanges {
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
 
-    UnfinishedRingChanges(NodeId self, Ring ring, FailureDetector failureDetector, Disk disk) {
-        this.self = self;
-        this.ring = ring;
-        this.failureDetector = failureDetector;
+    UnfinishedRingChanges(NodeContext nodeContext, Disk disk) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
+        this.failureDetector = nodeContext.failureDetector();
         this.file = new EarlierRingsFile(disk);
         EarlierRingsFile.Contents saved = file.read();
         long epoch = ring.members().epoch();

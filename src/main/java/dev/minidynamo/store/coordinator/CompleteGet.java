@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -34,19 +35,18 @@ final class CompleteGet {
      * @param found what the ordinary read has found
      */
     CompleteGet(
+            NodeContext nodeContext,
             Key key,
             OperationOptions options,
             @Nullable Cell found,
-            Ring ring,
-            FailureDetector failureDetector,
             VersionSource versionSource,
             RoundRunner runner,
             Consumer<ReadOutcome> done) {
         this.key = key;
         this.options = options;
         this.found = found;
-        this.ring = ring;
-        this.failureDetector = failureDetector;
+        this.ring = nodeContext.ring();
+        this.failureDetector = nodeContext.failureDetector();
         this.versionSource = versionSource;
         this.runner = runner;
         this.done = done;

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager.Loss;
@@ -82,20 +83,17 @@ final class HintDelivery {
     private long sentNanos;
 
     HintDelivery(
+            NodeContext nodeContext,
             TargetHintQueue queue,
             LocalReplica replica,
-            Transport transport,
-            FailureDetector failureDetector,
-            Scheduler scheduler,
-            Clock clock,
             HintOptions options,
             BooleanSupplier paused) {
         this.queue = queue;
         this.replica = replica;
-        this.transport = transport;
-        this.failureDetector = failureDetector;
-        this.scheduler = scheduler;
-        this.clock = clock;
+        this.transport = nodeContext.transport();
+        this.failureDetector = nodeContext.failureDetector();
+        this.scheduler = nodeContext.scheduler();
+        this.clock = nodeContext.clock();
         this.searchPeriodMillis = options.maxAgeMillis() / SEARCHES_PER_MAX_AGE;
         this.paused = paused;
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Cell;
@@ -7,7 +8,6 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
@@ -15,8 +15,6 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.store.storage.records.HintRecord;
@@ -49,9 +47,8 @@ public final class HintManager {
     /** The longest delay before a hint that has become due is noticed. */
     private static final long MAINTENANCE_MILLIS = 250;
 
-    private final Ring ring;
+    private final NodeContext nodeContext;
     private final LocalReplica replica;
-    private final Transport transport;
     private final FailureDetector failureDetector;
     private final NodeEnvironment environment;
     private final HintOptions options;
@@ -105,28 +102,11 @@ public final class HintManager {
 
         Target(NodeId id, IndexedCellLog log) {
             this.id = id;
-            Clock clock = environment.clock();
+
             queue =
                     new TargetHintQueue(
-                            id,
-                            log,
-                            ring,
-                            replica,
-                            failureDetector,
-                            clock,
-                            options,
-                            siblingLimits,
-                            this);
-            delivery =
-                    new HintDelivery(
-                            queue,
-                            replica,
-                            transport,
-                            failureDetector,
-                            environment.scheduler(),
-                            clock,
-                            options,
-                            () -> paused);
+                            nodeContext, id, log, replica, options, siblingLimits, this);
+            delivery = new HintDelivery(nodeContext, queue, replica, options, () -> paused);
         }
 
         @Override
@@ -156,17 +136,14 @@ public final class HintManager {
 
     /** Creates a manager, which has to be {@linkplain #open opened} before its first use. */
     public HintManager(
-            Ring ring,
+            NodeContext nodeContext,
             LocalReplica replica,
-            Transport transport,
-            FailureDetector failureDetector,
             NodeEnvironment environment,
             HintOptions options,
             SiblingLimits siblingLimits) {
-        this.ring = ring;
+        this.nodeContext = nodeContext;
         this.replica = replica;
-        this.transport = transport;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
         this.environment = environment;
         this.options = options;
         this.siblingLimits = siblingLimits;

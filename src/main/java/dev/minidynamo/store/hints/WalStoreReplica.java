@@ -1,5 +1,6 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -23,16 +24,11 @@ public final class WalStoreReplica implements LocalReplica {
     private final long leastAgeMillis;
 
     public WalStoreReplica(
-            NodeId self,
-            Ring ring,
-            WalStore store,
-            FailureDetector failureDetector,
-            DiskWorker hintWorker,
-            long leastAgeMillis) {
-        this.self = self;
-        this.ring = ring;
+            NodeContext nodeContext, WalStore store, DiskWorker hintWorker, long leastAgeMillis) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.store = store;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
         this.hintWorker = hintWorker;
         this.leastAgeMillis = leastAgeMillis;
     }

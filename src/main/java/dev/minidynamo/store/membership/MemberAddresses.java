@@ -1,5 +1,6 @@
 package dev.minidynamo.store.membership;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -80,11 +81,11 @@ public final class MemberAddresses {
     private Consumer<Member> moveListener = _ -> {};
     private volatile boolean bypassed;
 
-    MemberAddresses(NodeId self, Ring ring, ClusterConfig file, FailureDetector failureDetector) {
-        this.self = self;
-        this.ring = ring;
+    MemberAddresses(NodeContext nodeContext, ClusterConfig file) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.file = file;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
     }
 
     /** Calls {@code listener} with each member whose address has changed. */

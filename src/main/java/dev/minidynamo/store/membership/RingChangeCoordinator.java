@@ -1,6 +1,7 @@
 package dev.minidynamo.store.membership;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -81,24 +82,20 @@ public final class RingChangeCoordinator {
     private long highestPossibleEpoch = -1;
 
     public RingChangeCoordinator(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             NodesFileRingChange nodesFile,
             RingGossip gossip,
             RingChangeVoter voter,
-            CatchUpManager catchUp,
-            Transport transport,
-            FailureDetector failureDetector,
-            Scheduler scheduler) {
-        this.self = self;
-        this.ring = ring;
+            CatchUpManager catchUp) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.nodesFile = nodesFile;
         this.gossip = gossip;
         this.voter = voter;
         this.catchUp = catchUp;
-        this.transport = transport;
-        this.failureDetector = failureDetector;
-        this.scheduler = scheduler;
+        this.transport = nodeContext.transport();
+        this.failureDetector = nodeContext.failureDetector();
+        this.scheduler = nodeContext.scheduler();
     }
 
     /** Sets how long a leaving node at least stays a member, so that clients can move away. */

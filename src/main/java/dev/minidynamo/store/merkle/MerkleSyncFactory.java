@@ -1,9 +1,9 @@
 package dev.minidynamo.store.merkle;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -13,29 +13,25 @@ import java.util.function.Predicate;
 /** Prepares the comparisons of this node's store with those of its peers. */
 public final class MerkleSyncFactory {
 
-    private final NodeId self;
+    private final NodeContext nodeContext;
     private final MerkleTree tree;
     private final WalStore store;
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
-    private final Clock clock;
     private final AntiEntropyOptions options;
     private long missedCellsFetched;
 
     public MerkleSyncFactory(
-            NodeId self,
+            NodeContext nodeContext,
             MerkleTree tree,
             WalStore store,
             BackgroundRequests requests,
-            FailureDetector failureDetector,
-            Clock clock,
             AntiEntropyOptions options) {
-        this.self = self;
+        this.nodeContext = nodeContext;
         this.tree = tree;
         this.store = store;
         this.requests = requests;
-        this.failureDetector = failureDetector;
-        this.clock = clock;
+        this.failureDetector = nodeContext.failureDetector();
         this.options = options;
     }
 
@@ -48,16 +44,7 @@ public final class MerkleSyncFactory {
     public MerkleSync of(NodeId peer, BitSet partitions, Predicate<LeafEntry> wanted) {
         MerkleWalk walk = new MerkleWalk(tree, peer, store.queries()::leaf, partitions);
         return new MerkleSync(
-                self,
-                peer,
-                walk,
-                wanted,
-                store,
-                requests,
-                failureDetector,
-                clock,
-                options,
-                this::onPulled);
+                nodeContext, peer, walk, wanted, store, requests, options, this::onPulled);
     }
 
     /** Clients that keep writing would otherwise let a round that never ends seem to advance. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.model.Key;
@@ -62,20 +63,18 @@ final class TombstoneRemoval {
      * @param done gets the number of removed tombstones
      */
     TombstoneRemoval(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             PurgeHorizon horizon,
             BackgroundRequests requests,
-            FailureDetector failureDetector,
             TombstoneRequestHandler localHandler,
             ToLongFunction<List<KeyVersion>> proposeRemoval,
             BiConsumer<Key, String> onKept,
             IntConsumer done) {
-        this.self = self;
-        this.ring = ring;
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.horizon = horizon;
         this.requests = requests;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
         this.localHandler = localHandler;
         this.proposeRemoval = proposeRemoval;
         this.onKept = onKept;

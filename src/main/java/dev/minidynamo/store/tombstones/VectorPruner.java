@@ -1,5 +1,6 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.KeyCopySearch;
@@ -52,18 +53,16 @@ final class VectorPruner {
      * @param graceBeganMillis the present time minus the grace
      */
     VectorPruner(
-            NodeId self,
-            Ring ring,
+            NodeContext nodeContext,
             WalStore store,
             BackgroundRequests requests,
-            FailureDetector failureDetector,
             long graceBeganMillis,
             long graceMillis) {
-        this.self = self;
-        this.ring = ring;
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
         this.store = store;
         this.requests = requests;
-        this.failureDetector = failureDetector;
+        this.failureDetector = nodeContext.failureDetector();
         this.graceBeganMillis = graceBeganMillis;
         this.beforeMillis = graceBeganMillis + Math.max(0, graceMillis - MIN_AGE_MILLIS);
     }

@@ -4,7 +4,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
@@ -18,7 +18,6 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -134,25 +133,11 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
             if (usesHorizon) {
-                return super.catchUpManager(ring, store, tree, hints, transport, failureDetector);
+                return super.catchUpManager(nodeContext, store, tree, hints);
             }
-            return new CatchUpManager(
-                    self,
-                    ring,
-                    store,
-                    tree,
-                    hints::all,
-                    transport,
-                    failureDetector,
-                    environment,
-                    options.antiEntropy()) {
+            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
                 @Override
                 public void observeHorizon(NodeId member, @Nullable Horizon theirs) {
                     long consented =

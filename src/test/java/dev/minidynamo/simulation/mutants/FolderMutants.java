@@ -3,7 +3,7 @@ package dev.minidynamo.simulation.mutants;
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
@@ -11,8 +11,6 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Horizon;
-import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.SetAsideFolder;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -81,22 +79,8 @@ final class FolderMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
-            return new CatchUpManager(
-                    self,
-                    ring,
-                    store,
-                    tree,
-                    hints::all,
-                    transport,
-                    failureDetector,
-                    environment,
-                    options.antiEntropy()) {
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
                 @Override
                 public void observeHorizon(NodeId member, Horizon reported) {
                     super.observeHorizon(member, reported);

@@ -11,7 +11,7 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.NodeId;
@@ -21,7 +21,6 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -160,22 +159,8 @@ final class HintMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
-            return new CatchUpManager(
-                    self,
-                    ring,
-                    store,
-                    tree,
-                    List::of,
-                    transport,
-                    failureDetector,
-                    environment,
-                    options.antiEntropy());
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, tree, List::of);
         }
     }
 

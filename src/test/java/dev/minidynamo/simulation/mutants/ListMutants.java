@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.bulk.BatchLine;
 import dev.minidynamo.store.coordinator.bulk.BatchListener;
@@ -9,7 +10,6 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
@@ -120,15 +120,12 @@ final class ListMutants {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            Ring ring,
-                            Transport transport,
-                            FailureDetector failureDetector,
-                            VersionSource versionSource) {
+                            NodeContext nodeContext, VersionSource versionSource) {
+                        Transport aligning =
+                                new AligningTransport(
+                                        nodeContext.transport(), nodeContext.ring(), seen);
                         return super.quorumCoordinator(
-                                ring,
-                                new AligningTransport(transport, ring, seen),
-                                failureDetector,
-                                versionSource);
+                                nodeContext.withTransport(aligning), versionSource);
                     }
                 };
     }

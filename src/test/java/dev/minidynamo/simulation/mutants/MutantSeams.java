@@ -3,9 +3,9 @@ package dev.minidynamo.simulation.mutants;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.NodeId;
@@ -210,13 +210,9 @@ final class MutantSeams {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            Ring ring,
-                            Transport transport,
-                            FailureDetector failureDetector,
-                            VersionSource versionSource) {
+                            NodeContext nodeContext, VersionSource versionSource) {
                         return change.wrap(
-                                super.quorumCoordinator(
-                                        ring, transport, failureDetector, versionSource),
+                                super.quorumCoordinator(nodeContext, versionSource),
                                 new ForwardingCoordinator.Parts(
                                         options,
                                         environment,

@@ -12,7 +12,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
@@ -210,14 +210,11 @@ final class RepairMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
-            return super.catchUpManager(
-                    ownedByAll(), store, tree, hints, transport, failureDetector);
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+            NodeContext owningAll =
+                    nodeContext(
+                            ownedByAll(), nodeContext.transport(), nodeContext.failureDetector());
+            return super.catchUpManager(owningAll, store, tree, hints);
         }
 
         private Ring ownedByAll() {
@@ -250,15 +247,10 @@ final class RepairMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
             store.clockFile().setSynchronised(true, () -> {});
             environment.scheduler().execute(() -> {});
-            return super.catchUpManager(ring, store, tree, hints, transport, failureDetector);
+            return super.catchUpManager(nodeContext, store, tree, hints);
         }
     }
 

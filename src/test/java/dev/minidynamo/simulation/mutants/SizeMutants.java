@@ -4,9 +4,8 @@ import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
@@ -18,7 +17,6 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -107,22 +105,8 @@ public final class SizeMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                Ring ring,
-                WalStore store,
-                MerkleTree tree,
-                HintManager hints,
-                Transport transport,
-                FailureDetector failureDetector) {
-            return new CatchUpManager(
-                    self,
-                    ring,
-                    store,
-                    tree,
-                    hints::all,
-                    transport,
-                    failureDetector,
-                    environment,
-                    options.antiEntropy()) {
+                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
                 @Override
                 public boolean isRingChanging() {
                     return false;
@@ -134,33 +118,22 @@ public final class SizeMutants {
     /** Its coordinator takes a silent owner for a dead one, and sends any number of hints. */
     private static final class HintingAtOnce extends SimNodeFactory.Production {
 
-        private final CoordinatorOptions unlimited;
+        private final NodeOptions unlimited;
         private Transport real;
 
         HintingAtOnce(NodeOptions options, NodeEnvironment environment) {
             super(options, environment);
             SiblingLimits none =
                     new SiblingLimits(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
-            unlimited = PlanQueries.withLimits(options, none).coordinator();
+            unlimited = PlanQueries.withLimits(options, none);
         }
 
         @Override
         public QuorumCoordinator quorumCoordinator(
-                Ring ring,
-                Transport transport,
-                FailureDetector failureDetector,
-                VersionSource versionSource) {
-            real = transport;
-            return new QuorumCoordinator(
-                    self,
-                    ring,
-                    this::send,
-                    failureDetector,
-                    versionSource,
-                    environment.clock(),
-                    environment.scheduler(),
-                    environment.random(),
-                    unlimited);
+                NodeContext nodeContext, VersionSource versionSource) {
+            real = nodeContext.transport();
+            return new SimNodeFactory.Production(unlimited, environment)
+                    .quorumCoordinator(nodeContext.withTransport(this::send), versionSource);
         }
 
         private void send(
@@ -175,7 +148,9 @@ public final class SizeMutants {
                     to,
                     request,
                     priority,
-                    toOwner ? Math.min(timeout, unlimited.fallbackAfterMillis()) : timeout,
+                    toOwner
+                            ? Math.min(timeout, unlimited.coordinator().fallbackAfterMillis())
+                            : timeout,
                     reply ->
                             onReply.accept(
                                     toOwner && reply instanceof Reply.Failed ? dead : reply));

@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
@@ -73,13 +74,14 @@ public final class CoordinatorFixture implements Transport {
         Clock clock = clock();
         coordinator =
                 new QuorumCoordinator(
-                        order.getLast(),
-                        ring,
-                        this,
-                        failureDetector(clock),
+                        new NodeContext(
+                                order.getLast(),
+                                ring,
+                                clock,
+                                scheduler(),
+                                this,
+                                failureDetector(clock)),
                         versionSource(new ExactVersionSource(order.getLast(), clock)),
-                        clock,
-                        scheduler(),
                         new SplittableRandom(1),
                         CoordinatorOptions.of(64 << 20));
     }

@@ -2,6 +2,7 @@ package dev.minidynamo.store.hints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.model.Cell;
@@ -226,15 +227,17 @@ final class HintFixture implements Clock, Transport {
                 () -> {
                     space.start();
                     failureDetector.start();
+                    NodeContext nodeContext =
+                            new NodeContext(
+                                    SELF,
+                                    ring,
+                                    environment.clock(),
+                                    environment.scheduler(),
+                                    this,
+                                    failureDetector);
                     HintManager hints =
                             new HintManager(
-                                    ring,
-                                    own,
-                                    this,
-                                    failureDetector,
-                                    environment,
-                                    options,
-                                    SiblingLimits.DEFAULT);
+                                    nodeContext, own, environment, options, SiblingLimits.DEFAULT);
                     hints.open(() -> opened(hints), failure -> refusedToStart = failure);
                 });
         loop.runUntil(() -> manager != null || refusedToStart != null || process.ended(), 60_000);

@@ -45,6 +45,9 @@ import java.util.function.Predicate;
  */
 final class ListRound {
 
+    /** The approximate memory of an entry of a page, without its key. */
+    private static final int ENTRY_BYTES = 100;
+
     /**
      * A key that some node has listed.
      *
@@ -358,5 +361,10 @@ final class ListRound {
         boolean isAtUnknownKeys() {
             return page.more() && next == page.entries().size();
         }
+    }
+
+    /** Returns the approximate number of bytes that an entry of a page takes in memory. */
+    static int memoryOf(PageEntry entry) {
+        return ENTRY_BYTES + entry.key().bytes().length;
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator.bulk;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
@@ -27,11 +28,10 @@ final class PageRequester {
     private final FailureDetector failureDetector;
     private final long timeoutMillis;
 
-    PageRequester(
-            Ring ring, Transport transport, FailureDetector failureDetector, long timeoutMillis) {
-        this.ring = ring;
-        this.transport = transport;
-        this.failureDetector = failureDetector;
+    PageRequester(NodeContext nodeContext, long timeoutMillis) {
+        this.ring = nodeContext.ring();
+        this.transport = nodeContext.transport();
+        this.failureDetector = nodeContext.failureDetector();
         this.timeoutMillis = timeoutMillis;
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator.waiting;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
@@ -75,16 +76,11 @@ public final class WaitingReads {
      *     other clients
      */
     public WaitingReads(
-            NodeId self,
-            Ring ring,
-            Scheduler scheduler,
-            Clock clock,
-            LongSupplier clusterMillis,
-            long maxLargeReadBytes) {
-        this.self = self;
-        this.ring = ring;
-        this.scheduler = scheduler;
-        this.clock = clock;
+            NodeContext nodeContext, LongSupplier clusterMillis, long maxLargeReadBytes) {
+        this.self = nodeContext.self();
+        this.ring = nodeContext.ring();
+        this.scheduler = nodeContext.scheduler();
+        this.clock = nodeContext.clock();
         this.clusterMillis = clusterMillis;
         this.maxRunningBytes = maxLargeReadBytes / 2;
     }

@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.replay.capture;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -61,13 +62,10 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     @Override
     public QuorumCoordinator quorumCoordinator(
-            Ring ring,
-            Transport transport,
-            FailureDetector failureDetector,
-            VersionSource versionSource) {
-        QuorumCoordinator plain =
-                super.quorumCoordinator(ring, transport, failureDetector, versionSource);
-        return new NoteTakingCoordinator(plain, buffer, () -> noteRingAndFaults(ring));
+            NodeContext nodeContext, VersionSource versionSource) {
+        QuorumCoordinator plain = super.quorumCoordinator(nodeContext, versionSource);
+        return new NoteTakingCoordinator(
+                plain, buffer, () -> noteRingAndFaults(nodeContext.ring()));
     }
 
     @Override
