@@ -702,7 +702,7 @@ components:
           schema: { $ref: "#/components/schemas/Explained" }
     WriteUnavailable:
       description: |
-        The write quorum was not reached. If `outcome` is `rejected`, the write was sent to no replica and will never appear. If it is
+        The write quorum was not reached. If `outcome` is `rejected`, the write is stored nowhere and will never appear. If it is
         `indeterminate`, the write may still appear. Repeating the request does no harm. For a key that keeps siblings, repeat it with the
         `Dynamo-Context` of this answer.
       headers:
@@ -711,7 +711,7 @@ components:
         Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
       content: *quorum
     DiskFull:
-      description: Too few replicas have space on their disks, or memory for new keys.
+      description: Too few replicas have space on their disks, or memory for new keys. The write may still appear.
       headers:
         Dynamo-Context: { $ref: "#/components/headers/DynamoContext" }
       content: *quorum

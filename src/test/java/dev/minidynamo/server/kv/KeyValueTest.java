@@ -297,10 +297,29 @@ class KeyValueTest extends AbstractOneNodeTest {
     }
 
     @Test
-    void aFullDiskAnswers507_P9() throws IOException {
+    void aWriteThatEveryOwnerDeclinesIsRejectedAndStoredNowhere_P2() throws IOException {
+        node.replica.always = new Reply.Refused(Reply.Reason.CLOCK_AHEAD, "ahead");
+
+        RawHttp.Answer answer = put("/kv/declined", "v");
+
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.text())
+                .contains("\"outcome\":\"rejected\"")
+                .contains(
+                        "no replica has stored the write: every replica refused the write's"
+                            + " timestamp as too far ahead")
+                .doesNotContain("not sent");
+    }
+
+    @Test
+    void aFullDiskAnswers507AndSaysThatTheWriteMayAppear_P2_P9() throws IOException {
         node.replica.always = new Reply.Refused(Reply.Reason.DISK_FULL, "full");
 
-        assertThat(put("/kv/full", "v").status()).isEqualTo(507);
+        RawHttp.Answer answer = put("/kv/full", "v");
+
+        assertThat(answer.status()).isEqualTo(507);
+        assertThat(answer.text())
+                .contains("\"outcome\":\"indeterminate\"", "the write may still become visible");
     }
 
     @Test
