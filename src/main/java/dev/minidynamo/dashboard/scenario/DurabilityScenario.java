@@ -93,7 +93,7 @@ final class DurabilityScenario implements Scenario.Script {
         }
         keys.checkAllReadable(nodes[0], Word.FIRST);
         cluster.evidence(
-                "all %d acknowledged writes are readable: %d + %d"
+                "all %d writes are readable: the first %d, and %d more"
                         .formatted(acknowledgedWrites(), KEYS, read));
     }
 

@@ -42,10 +42,10 @@ final class GrayFailureScenario implements Scenario.Script {
                 keys.firstStep(victim, writer),
                 new ScenarioStep(
                         "Measure writes while all nodes are up",
-                        "The median below is the usual time of a write.",
+                        "This median is the usual time of a write.",
                         this::measureUsual),
                 new ScenarioStep(
-                        "Pause " + victim + " (SIGSTOP)",
+                        "Pause " + victim + " (SIGSTOP), and keep writing",
                         "The column of "
                                 + victim
                                 + " turns grey. Its process is alive, but answers nothing.",
@@ -122,7 +122,7 @@ final class GrayFailureScenario implements Scenario.Script {
         Arrays.sort(micros);
         long median = micros[micros.length / 2];
         cluster.evidence(
-                "%d writes took %s (median), %s (longest)"
+                "of %d writes, the median took %s and the slowest %s"
                         .formatted(
                                 micros.length,
                                 DisplayFormat.micros(median),

@@ -56,7 +56,10 @@ final class MissedWritesScenario implements Scenario.Script {
                         this::dropHints),
                 new ScenarioStep(
                         "Connect " + victim + " again, with anti-entropy paused",
-                        victim + " looks healthy, but its copies stay old. Nothing repairs them.",
+                        "The copies on "
+                                + victim
+                                + " stay old. It still counts as caught up, because no hint says"
+                                + " what it lacks.",
                         this::connect),
                 switch (repair) {
                     case ANTI_ENTROPY ->

@@ -36,7 +36,7 @@ final class QuorumLossScenario implements Scenario.Script {
         return List.of(
                 new ScenarioStep(
                         "Write tea while all nodes are up",
-                        "Each owner of tea has its value.",
+                        "Each owner of tea has its value. The other keys follow later.",
                         this::writeBefore),
                 new ScenarioStep(
                         "Kill " + DisplayFormat.list(victims),
@@ -57,10 +57,10 @@ final class QuorumLossScenario implements Scenario.Script {
     }
 
     private void writeBefore() {
-        cluster.show(List.of(before));
+        cluster.show(List.of(before, during, after));
         Write write = write(before, "mint");
         cluster.check(write.acknowledged(), "The write was answered with " + write.status() + ".");
-        cluster.evidence("the write succeeded, with status " + write.status());
+        cluster.evidence("the write succeeded after " + DisplayFormat.micros(write.micros()));
     }
 
     private void kill() {
@@ -72,7 +72,6 @@ final class QuorumLossScenario implements Scenario.Script {
 
     /** Until the coordinator has noticed the deaths, it still sends the write to the replicas. */
     private void writeDuring() throws InterruptedException {
-        cluster.show(List.of(before, during));
         checkRefused(write(during, "leek"));
         cluster.await(
                 "a write to be refused before it is sent to any replica",
@@ -91,7 +90,6 @@ final class QuorumLossScenario implements Scenario.Script {
 
     private void writeAfter() throws InterruptedException {
         cluster.start(victims.getFirst());
-        cluster.show(List.of(before, during, after));
         recoveryMillis =
                 cluster.await("a write to succeed", () -> write(after, "plum").acknowledged());
         cluster.evidence(

@@ -105,7 +105,7 @@ final class ScenarioKeySet {
             String title, Supplier<List<Integer>> choice, String coordinator) {
         return new ScenarioStep(
                 title,
-                "The table shows " + SHOWN + " of the keys. A value in green is a current copy.",
+                "The table shows " + SHOWN + " keys. Green values are current.",
                 () -> {
                     cluster.awaitNodesHaveTheirKeys();
                     choice.get().forEach(number -> numbers.put(key(number), number));

@@ -163,11 +163,12 @@ class ScenarioOperations extends ScenarioClient {
         List<String> _ = control.endFaults();
         await("every node to be up", () -> areUp(nodes()));
         retry(control::endFaults);
+        evidence("all " + nodes().size() + " nodes are up, and no fault is left");
         if (nodes().contains(addedNode)) {
             await(addedNode + " to be told to leave", () -> leave(addedNode));
             await(addedNode + " to leave", () -> !nodes().contains(addedNode));
+            evidence(addedNode + " has left, and the other nodes have taken over its keys");
         }
-        evidence("all " + nodes().size() + " nodes are up, and no fault is left");
     }
 
     /**
