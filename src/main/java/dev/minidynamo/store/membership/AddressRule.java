@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  *       senior is the first member in the ring's list that is up, and that comes before this node.
  *       Nodes that join are added to the end of the list, so the senior usually has a {@code
  *       nodes.json}, and no two nodes follow each other.
- *   <li>Otherwise, the node uses the claimed address once the member has left the one in use.
+ *   <li>Otherwise, the node uses the claimed address once the member has left the one in use. A
+ *       replaced machine that has kept running does not count, or it would take over whenever the
+ *       new machine restarts.
  * </ol>
  *
  * <p>Example: n1 and n2 have a {@code nodes.json}, and n3 has joined. The operator starts a new
@@ -33,7 +35,7 @@ final class AddressRule {
      * @param claimed the address that the member has named for itself
      * @param ofSenior the address that the senior uses for the member; null without a senior
      * @param hasLeft whether the member has been sending heartbeats for a while, although it does
-     *     not answer at the address in use
+     *     not answer at the address in use; false if the claim is that of a replaced machine
      */
     record Facts(
             String inUse,

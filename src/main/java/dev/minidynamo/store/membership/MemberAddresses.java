@@ -62,6 +62,12 @@ public final class MemberAddresses {
         /** The consecutive ticks at which the peer was down, but had sent a heartbeat. */
         int onlyCallingTicks;
 
+        /** The address at which the peer was last up. */
+        @Nullable String answeredAt;
+
+        /** The address at which the peer was up before that, until all its machines are silent. */
+        @Nullable String replacedAt;
+
         boolean sendsHeartbeats() {
             return hasSentHeartbeat && silentTicks < PATIENCE_TICKS;
         }
@@ -147,6 +153,12 @@ public final class MemberAddresses {
                     liveness == Liveness.UP && !calls ? peer.onlyAnsweringTicks + 1 : 0;
             peer.onlyCallingTicks =
                     liveness == Liveness.DOWN && calls ? peer.onlyCallingTicks + 1 : 0;
+            if (liveness == Liveness.UP && !addressOf(id).equals(peer.answeredAt)) {
+                peer.replacedAt = peer.answeredAt;
+                peer.answeredAt = addressOf(id);
+            } else if (liveness == Liveness.DOWN && !peer.sendsHeartbeats()) {
+                peer.replacedAt = null;
+            }
         }
         updateBypassed();
     }
@@ -213,7 +225,8 @@ public final class MemberAddresses {
                 isListed(id),
                 claim.address(),
                 ofSenior == null ? null : ofSenior.address(),
-                peer(id).onlyCallingTicks >= PATIENCE_TICKS);
+                peer(id).onlyCallingTicks >= PATIENCE_TICKS
+                        && !claim.address().equals(peer(id).replacedAt));
     }
 
     /** Returns the newest claim of a member, unless it has none or claims the address in use. */

@@ -214,6 +214,43 @@ class ReplacedMachineTest {
         assertThat(n3.servesKeys()).isFalse();
     }
 
+    /** Replaces n3, which no file of the others lists, and starts its old machine again. */
+    private Machine replaceN3AndStartItAgain() {
+        n3.join(n1);
+        n3.stop();
+        Machine newN3 = story.machineOf("n3");
+        newN3.startWithFile(n1, oldN2, newN3);
+        story.waitUntil(() -> n1.uses(newN3) && oldN2.uses(newN3), seconds(15));
+        story.waitFor(seconds(2));
+        n3.restart();
+        story.waitFor(seconds(10));
+        return newN3;
+    }
+
+    @Test
+    void theOldMachineOfAnUnlistedMemberDoesNotTakeOverWhileTheNewOneRestarts() {
+        Machine newN3 = replaceN3AndStartItAgain();
+
+        newN3.stop();
+        assertThat(story.happens(n3::servesKeys, seconds(15))).isFalse();
+        newN3.restart();
+        story.waitFor(seconds(5));
+
+        assertThat(Stream.of(n1, oldN2)).allMatch(node -> node.uses(newN3));
+        assertThat(newN3.servesKeys()).isTrue();
+    }
+
+    @Test
+    void anUnlistedMemberCanMoveBackAfterBothMachinesHaveStopped() {
+        replaceN3AndStartItAgain().stop();
+        n3.stop();
+        story.waitFor(seconds(5));
+
+        n3.restart();
+
+        story.waitUntil(() -> n1.uses(n3) && oldN2.uses(n3) && n3.servesKeys(), seconds(15));
+    }
+
     @Test
     void nodesWhoseFilesDisagreeNameNoProcessToStop() {
         n3.join(n1);
