@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.client.AnswerReader;
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.model.Key;
@@ -288,6 +289,20 @@ class BatchRouteTest {
 
         for (String query : List.of("cursor=" + cursor, "prefix=%9E&cursor=null")) {
             assertThat(list(query).findValuesAsString("keyEncoded")).containsExactly("%9E%FF");
+        }
+    }
+
+    /** Otherwise, an export would still succeed, but could not request the next page early. */
+    @Test
+    void theCommandsFindTheCursorOfAPageWithoutParsingIt() throws IOException {
+        post("{\"key\":\"a\",\"value\":[{\"b\":[],\"cursor\":\"wrong\"}]}\n" + GOOD);
+
+        for (String query : List.of("limit=1", "limit=1&values=true&complete=true")) {
+            RawHttp.Answer page = RawHttp.send(node.port(), "GET", "/kv?" + query, "", new byte[0]);
+
+            assertThat(AnswerReader.cursorAtEnd(page.text().getBytes(StandardCharsets.UTF_8)))
+                    .isEqualTo(json(page).path("cursor").stringValue())
+                    .isNotNull();
         }
     }
 

@@ -16,7 +16,7 @@ public final class FullOwnerRule {
      */
     public static boolean mayHideWrite(Membership members, int r) {
         ClusterConfig config = members.config();
-        boolean hasFallbacks = config.ids().size() > config.n() || members.leaving() != null;
+        boolean hasFallbacks = config.ids().size() > config.n();
         return hasFallbacks || r + config.w() <= config.n();
     }
 }
