@@ -506,8 +506,8 @@ components:
       name: wait
       in: query
       description: >-
-        The seconds for which the node holds the answer while it is the one that the client has: 304 for a request with `If-None-Match`,
-        or 404 for one without a condition. It excludes `explain`.
+        The seconds for which the node holds the answer while it is the one that the client has: 304 for a request with `If-None-Match`
+        or `If-Modified-Since`, or 404 for one without a condition. It excludes `explain`.
       schema: { type: integer, minimum: 0, maximum: 60 }
     complete:
       name: complete

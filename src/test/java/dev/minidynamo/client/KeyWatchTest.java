@@ -50,6 +50,7 @@ class KeyWatchTest {
     private final List<String> states = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private long lastStateMillis;
+    private int probes;
 
     /** Null while the key does not exist. */
     private String value = "off";
@@ -91,6 +92,7 @@ class KeyWatchTest {
         watch("n1", "n2");
 
         assertThat(readsAt).containsOnly("n1").hasSizeLessThan(15);
+        assertThat(probes).as("one in two seconds at most").isBetween(15, 30);
         assertThat(problems).isEmpty();
     }
 
@@ -160,7 +162,9 @@ class KeyWatchTest {
                 Duration timeout)
                 throws IOException {
             boolean isProbe = method.equals("OPTIONS");
-            if (!isProbe) {
+            if (isProbe) {
+                probes++;
+            } else {
                 readsAt.add(address);
             }
             long waitMillis = isProbe ? 0 : 1_000 * Long.parseLong(path.split("wait=", 2)[1]);

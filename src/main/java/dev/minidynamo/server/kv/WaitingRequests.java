@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Carries out the reads and lists with {@code wait}. They have a limit of their own, and hold no
@@ -56,6 +57,7 @@ final class WaitingRequests {
                 request.waitMillis(),
                 request.headers(),
                 request.options(),
+                outcome -> responses.isKnownByDate(request, outcome),
                 client -> coordinator.awaitKey(request.key(), request.options(), client),
                 outcome -> responses.read(request, outcome, /* micros= */ 0));
     }
@@ -65,6 +67,7 @@ final class WaitingRequests {
                 request.waitMillis(),
                 request.headers(),
                 request.options(),
+                /* knownByDate= */ _ -> false, // a page has no date
                 client ->
                         coordinator.awaitList(
                                 request.page(), request.withValues(), request.options(), client),
@@ -101,6 +104,7 @@ final class WaitingRequests {
             long waitMillis,
             HttpFields headers,
             OperationOptions options,
+            Predicate<T> knownByDate,
             Consumer<WaitingClient<T>> operation,
             Function<T, BufferedResponse> toResponse) {
         if (!places.tryAcquire()) {
@@ -122,8 +126,12 @@ final class WaitingRequests {
                 outcome ->
                         attempt.accept(
                                 () -> result.complete(sharedAnswer(outcome, headers, toResponse)));
+        Predicate<@Nullable String> knownByTag = ConditionalRequests.knownAnswers(headers);
         WaitingClient<T> client =
-                new WaitingClient<>(waitMillis, ConditionalRequests.knownAnswers(headers), done);
+                new WaitingClient<>(
+                        waitMillis,
+                        (tag, outcome) -> knownByTag.test(tag) || knownByDate.test(outcome),
+                        done);
         loop.execute(() -> attempt.accept(() -> operation.accept(client)));
         return result;
     }

@@ -110,7 +110,7 @@ public final class SimWaitingClient {
             long waitMillis, Function<T, ReadState> stateOf, Consumer<T> receiver) {
         return new WaitingClient<>(
                 waitMillis,
-                found -> Objects.equals(found, tag),
+                (found, _) -> Objects.equals(found, tag),
                 outcome -> {
                     receiver.accept(outcome);
                     ReadState state = stateOf.apply(outcome);

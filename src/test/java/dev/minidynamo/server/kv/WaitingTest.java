@@ -8,6 +8,7 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 
+import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The parameter {@code wait} at one node that has eight connections and two operations. */
 class WaitingTest {
@@ -139,6 +141,49 @@ class WaitingTest {
         put("later");
 
         assertThat(waiting.answer().status()).isEqualTo(200);
+    }
+
+    @Test
+    void aClientThatSendsADateIsHeldWhileTheValueHasThisDate() throws IOException {
+        put("dated");
+        node.setClockForward(Duration.ofSeconds(2)); // The date of the value is now final.
+        String since =
+                "If-Modified-Since: " + get("/kv/dated", "").header("Last-Modified") + "\r\n";
+        assertThat(get("/kv/dated?wait=60", since + has("\"other\"")).status())
+                .as("a tag overrides the date")
+                .isEqualTo(200);
+        RawHttp.Kept waiting = begin(node, "/kv/dated?wait=60", since);
+        get("/kv/dated", ""); // Ends after the first read of that client.
+
+        put("dated");
+
+        assertThat(waiting.answer().status()).isEqualTo(200);
+    }
+
+    /** A value that was written at 10.3 s has the date 10 until 12 s, and then the date 11. */
+    @ParameterizedTest
+    @CsvSource({"09, 10400, false", "10, 10400, true", "10, 12000, false", "11, 12000, true"})
+    void aDateThatIsNotFinalHoldsAClientOnlyUntilItAdvances(
+            String second, long nowMillis, boolean held) {
+        HttpFields headers =
+                HttpFields.build()
+                        .add("If-Modified-Since", "Thu, 01 Jan 1970 00:00:" + second + " GMT");
+
+        assertThat(ConditionalRequests.knowsDate(headers, 10_300, nowMillis)).isEqualTo(held);
+    }
+
+    @Test
+    void clientsWithDifferentConditionsShareNoAnswer() {
+        assertThat(
+                        Stream.of(
+                                        "If-Match",
+                                        "If-None-Match",
+                                        "If-Modified-Since",
+                                        "If-Unmodified-Since")
+                                .map(name ->
+                                        KeyResponses.variantOf(HttpFields.build().add(name, "x"))))
+                .doesNotHaveDuplicates()
+                .doesNotContain(KeyResponses.variantOf(HttpFields.EMPTY));
     }
 
     @Test

@@ -119,7 +119,7 @@ public final class StoryClient {
                                 options,
                                 new WaitingClient<>(
                                         waitMillis,
-                                        found -> Objects.equals(found, tag),
+                                        (found, _) -> Objects.equals(found, tag),
                                         monitor.beginRead(
                                                         machine,
                                                         key,
@@ -137,7 +137,8 @@ public final class StoryClient {
                                 range.page(100),
                                 /* withValues= */ true,
                                 options,
-                                new WaitingClient<>(waitMillis, tag::equals, done))));
+                                new WaitingClient<>(
+                                        waitMillis, (found, _) -> tag.equals(found), done))));
     }
 
     public void batch(List<BatchLine> lines, BatchListener listener) {

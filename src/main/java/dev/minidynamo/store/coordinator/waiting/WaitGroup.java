@@ -123,7 +123,7 @@ final class WaitGroup<T> {
             Member<T> member = present.remove();
             if (state.failed()
                     || isOver.test(member.endMillis)
-                    || !member.client.has().test(state.tag())) {
+                    || !member.client.has().test(state.tag(), outcome)) {
                 scheduler.attempt(() -> member.client.done().accept(outcome));
             } else {
                 present.add(member);

@@ -122,7 +122,8 @@ class LargeWaitsHarmNobodyTest {
                                 .add(
                                         new WaitSubject.OfRange(page, true, r(2)),
                                         reader,
-                                        new WaitingClient<>(WAIT, tag::equals, answer)));
+                                        new WaitingClient<>(
+                                                WAIT, (found, _) -> tag.equals(found), answer)));
 
         assertThat(((ListOutcome.Page) story.waitForAnswer(answer, seconds(2))).entries())
                 .hasSize(3);
@@ -147,7 +148,7 @@ class LargeWaitsHarmNobodyTest {
                                         r(2),
                                         new WaitingClient<>(
                                                 WAIT,
-                                                tag -> tag == null,
+                                                (tag, _) -> tag == null,
                                                 _ -> {
                                                     answered.forEach(
                                                             LargeWaitsHarmNobodyTest
