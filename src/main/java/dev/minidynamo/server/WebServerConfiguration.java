@@ -39,7 +39,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.filter.RequestContextFilter;
 import org.springframework.web.filter.ServerHttpObservationFilter;
 
-/** Configures the web server of a node, Jetty, to run on the node's event loop. */
+/**
+ * Configures the web server of a node, Jetty, to run on the node's event loop.
+ *
+ * <p>A node has Spring Boot's autoconfiguration, but none of its filters, because each request for
+ * a key would pay for them. The metric {@code http.server.requests} is therefore off by default.
+ *
+ * <p>No thread is virtual. A virtual thread that waits to load a class from the jar keeps its
+ * carrier thread (JEP 491). If all carriers are kept in this way, the owner of the jar's lock never
+ * runs again. So each request that blocks takes a platform thread. A read with {@code wait} does
+ * not block, and takes none.
+ */
 @Configuration(proxyBeanMethods = false)
 @Import(HttpErrorCounter.class)
 class WebServerConfiguration {

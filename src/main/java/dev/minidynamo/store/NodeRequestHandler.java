@@ -23,7 +23,12 @@ import dev.minidynamo.store.tombstones.TombstoneReaper;
 
 import java.util.function.Consumer;
 
-/** Passes each request of a peer, or of this node itself, to the part that carries it out. */
+/**
+ * Passes each request of a peer, or of this node itself, to the part that carries it out.
+ *
+ * <p>If the ring changes during a request, the request is refused, and its coordinator begins again
+ * on the new ring.
+ */
 final class NodeRequestHandler implements RequestHandler {
 
     private final Ring ring;

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  *
  * <p>It looks at the finished Jetty server instead of the properties, because no list of the
  * properties that can change a server would stay complete.
+ *
+ * <p>Many properties of Spring Boot can switch TLS off or open another port. The cost of checking
+ * the server is that a conflict is reported only after the beans have been created.
  */
 public final class PortCheck implements BeanPostProcessor, SmartInitializingSingleton {
 

@@ -12,6 +12,12 @@ import java.util.Map;
 /**
  * A part of a page that changes by itself.
  *
+ * <p>Thymeleaf renders equal fragments once for all pages, and the event stream of a page carries
+ * only the fragments that have changed. In the browser, Idiomorph merges them into the page, so
+ * that the focus and typed text stay. Charts and the long list of events travel in the same stream
+ * as data, because each sample would change all of their HTML. The cost is a new stream whenever a
+ * visitor chooses another key.
+ *
  * @param id the id of its element, and its name in the template
  * @param model all that it shows, so equal fragments have the same HTML. Each component of this
  *     record is a variable of the template

@@ -48,6 +48,10 @@ import java.util.function.Supplier;
  *
  * <p>If a node does not answer, the next one is asked, unless that could repeat a request that is
  * not safe. A request that waits for a change also moves on when its node is known to have failed.
+ *
+ * <p>The value of a write is read completely first, so that it can be sent to another node. Because
+ * this is Jetty's proxy, servlet filters do not see these requests. A write to a very slow node
+ * gets 502.
  */
 public final class KeyProxyHandler extends ProxyHandler {
     /** The limit for each node. As many requests again may wait for one of these connections. */

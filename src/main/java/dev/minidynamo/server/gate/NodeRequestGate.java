@@ -40,6 +40,10 @@ import java.util.Objects;
  * </ol>
  *
  * <p>So the servlets never wait for a client, and no step blocks.
+ *
+ * <p>The gate is a Jetty handler in front of Spring, so it sees a request as it was sent, whatever
+ * a filter or a forwarded header makes of it later. The cost of step 2 is that every body must fit
+ * into memory.
  */
 public final class NodeRequestGate extends RequestGate {
 

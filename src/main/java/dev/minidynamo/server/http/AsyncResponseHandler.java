@@ -24,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
  * Sends the result of a controller method that returns {@code CompletableFuture<BufferedResponse>},
  * on the thread that completes it. Spring's own handler, which takes all other futures, dispatches
  * the request a second time on another thread.
+ *
+ * <p>Because such a controller returns before its response is ready, a servlet filter needs an
+ * asynchronous listener to learn the status.
  */
 public final class AsyncResponseHandler implements AsyncHandlerMethodReturnValueHandler {
 

@@ -12,6 +12,8 @@ import java.util.Set;
 /**
  * Finds the controller method for a key quickly. Spring looks up a path without variables in a map,
  * but compares every other path with all routes. So this class looks up all keys under one path.
+ *
+ * <p>Keys are looked up before the routes of Actuator, which each request would otherwise pay for.
  */
 public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
 

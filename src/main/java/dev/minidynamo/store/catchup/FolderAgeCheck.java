@@ -19,6 +19,10 @@ import java.util.List;
  * the node had, because each of its messages said so, and they return that figure with their
  * heartbeats. A backup is recognised by its missing {@code node.json}, and counts as old as soon as
  * any peer answers.
+ *
+ * <p>The figure adds 12 bytes to each message. A starting node waits until every peer has answered
+ * or refuses connections. It waits for at most ten seconds, or three if most peers have answered.
+ * After three seconds, it serves sloppy reads in any case.
  */
 final class FolderAgeCheck {
 

@@ -17,6 +17,9 @@ import java.util.TreeMap;
  * <p>Example with N=3 and R=2: n4 takes the place of n3, and n1 dies before n4 has copied all its
  * partitions. A strict read needs two answers. n2 gives one. n4 first copies the key's partition
  * from n2 and n3, and then gives the other one.
+ *
+ * <p>Copying all partitions takes minutes, in which another owner can die. The cost is that such a
+ * read takes more round trips.
  */
 final class OnDemandPartitionCopier {
 

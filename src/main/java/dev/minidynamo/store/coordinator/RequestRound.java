@@ -18,6 +18,8 @@ import java.util.List;
  * <p>A round sends nothing and reads no clock. It is given each event with its time, returns what
  * to do next, and says in {@link #state} whether it has its quorum. {@link RoundRunner} does the
  * rest.
+ *
+ * <p>A test can therefore check the decisions of a round with a list of replies.
  */
 abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
 

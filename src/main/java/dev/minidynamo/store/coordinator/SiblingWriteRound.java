@@ -25,6 +25,8 @@ import java.util.List;
  *
  * <p>If no owner can take the write, the coordinator decides alone. It sends hints until the values
  * that it has added in this way would fill a key.
+ *
+ * <p>A client gets 409 only if no owner has stored its write.
  */
 final class SiblingWriteRound extends WriteRound {
 

@@ -16,6 +16,9 @@ import java.util.List;
  * because handing the read to another thread would take longer. But while a write to the disk is
  * overdue, a worker first reads each record, so that it is in the cache when the event loop reads
  * it. If this takes too long, the read is given up, and other replicas answer.
+ *
+ * <p>One case remains: if the disk begins to hang during a read that is not in the cache, the event
+ * loop waits.
  */
 final class StalledDiskReadGuard {
 

@@ -11,6 +11,10 @@ import java.util.function.Consumer;
  * Counts the keys of an index by folder, and repeats the last answer while it is still true. The
  * dashboard asks all nodes after a change on any of them, so while one node catches up, the others
  * would scan their keys again and again.
+ *
+ * <p>Each node counts by itself, for each set of owners, so the dashboard can compare counts
+ * without knowing the keys. A new count goes through all keys, so with a million keys the page is
+ * about ten seconds behind.
  */
 public final class KeyFolderCounter {
 

@@ -26,6 +26,9 @@ import java.util.function.Predicate;
  * <p>A bucket is a leaf of the Merkle tree, so a leaf is listed without a search. At 5 million keys
  * a bucket has 76 entries, and a look-up is a binary search in an array of longs. Lists of keys use
  * the {@link KeyOrder}.
+ *
+ * <p>The buckets are plain arrays instead of a map of objects, so a snapshot is a copy of arrays.
+ * The cost is that an insertion moves half a bucket on average.
  */
 public final class KeyIndex {
 

@@ -20,6 +20,9 @@ import java.util.List;
  * holds only a <i>short token</i> for each key, the upper half of its token, which leads to the key
  * in the index. So a key costs about five bytes. Within a block, the keys have no order. Nothing is
  * stored on disk.
+ *
+ * <p>A list thus reads only the keys near its page. Tombstones need an order because an export also
+ * lists the hints of deletes. Building the order takes a pass through all keys at each start.
  */
 final class KeyOrder {
 

@@ -28,6 +28,9 @@ import java.util.function.LongConsumer;
  *
  * <p>A log is not in key order, and the folders of a cluster can have more keys than one node. So
  * each pass reads all logs for one {@link OfflineKeyRange}. Less memory only means more passes.
+ *
+ * <p>It reads the logs itself, because opening a store would repair the folder, and running a
+ * second cluster on the folder would give it another history.
  */
 public final class OfflineFolderReader implements AutoCloseable {
 

@@ -18,6 +18,12 @@ import java.util.List;
  * <p>If the disk is full, the partly written batch is cut off, and its records are refused. After
  * any other error, the content of the file is unknown, and the node ends (Rebello et al., USENIX
  * ATC 2020).
+ *
+ * <p>NFS may report a full disk or quota only at the sync, and the text of the error is the only
+ * sign of it. The node does not end then. Synced bytes never change, so they are safe, but a second
+ * sync would not save the later ones. So the records that are not acknowledged yet are cut off, and
+ * their clients get 507. Records that were acknowledged before their sync are written again from
+ * the {@link UnsyncedTail}.
  */
 final class LogWriter {
 

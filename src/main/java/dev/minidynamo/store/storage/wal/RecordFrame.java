@@ -19,6 +19,10 @@ import java.nio.ByteBuffer;
  * <p>The checksum also covers the identity of the log, the segment, the format version, and the
  * offset of the record. These are not stored in the record. So the check fails for a record that is
  * at the wrong offset or belongs to another log.
+ *
+ * <p>A block that the disk wrote to the wrong place, or the rest of an older tail, is thus never
+ * taken for a record. The cost is that compaction cannot copy records as bytes, and must append
+ * them again.
  */
 final class RecordFrame {
 

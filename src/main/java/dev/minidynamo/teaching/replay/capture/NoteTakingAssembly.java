@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 /**
  * Builds a node that takes notes. The parts of the node do not know about it: the notes are taken
  * around its transport, its request handler and its coordinator.
+ *
+ * <p>Nodes without {@code fault-injection} thus pay nothing for notes. The cost is that a replay
+ * lacks what a node does without a message.
  */
 public final class NoteTakingAssembly extends NodeAssembly {
 
