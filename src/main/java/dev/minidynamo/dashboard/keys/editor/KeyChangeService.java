@@ -1,0 +1,109 @@
+package dev.minidynamo.dashboard.keys.editor;
+
+import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Done;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Refusal;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+/**
+ * Carries out Save and Delete of the editor, unless they would replace a write that the user has
+ * not seen. The methods take a fresh read of the key, and throw a {@link KeysException} if the form
+ * is invalid or the nodes fail.
+ */
+@Service
+public class KeyChangeService {
+
+    private final KeyEditorService editor;
+
+    KeyChangeService(KeyEditorService editor) {
+        this.editor = editor;
+    }
+
+    /**
+     * Saves the text of a form, or else the uploaded file.
+     *
+     * @param version the sibling from which the user has started; may be empty
+     * @param anyway whether to save invalid JSON too
+     */
+    public ChangeOutcome save(
+            StoredKey stored,
+            String version,
+            ValueForm form,
+            @Nullable Body upload,
+            boolean anyway) {
+        StoredValue base = stored.valueOrNewest(version);
+        boolean changed = !stored.versions().equals(form.seen());
+        boolean hasNoValue = upload == null && form.value() == null;
+        if (changed && hasNoValue && stored.values().size() != 1) {
+            return conflict(stored, form, null);
+        }
+        if (hasNoValue && stored.values().size() > 1 && stored.value(version).isEmpty()) {
+            throw new KeysException("Choose the value to keep, or upload a file.");
+        }
+        EditedValue value = EditedValue.of(form, base, upload, System.currentTimeMillis());
+        if (base != null && stored.values().size() == 1) {
+            if (changed && value.isRepetitionOf(base)) {
+                return new Done("Saved.");
+            }
+            if (value.isSameAs(base)) {
+                return new Done("Nothing has changed, so nothing was written.");
+            }
+        }
+        UnreadWrite elsewhere = editor.unreadWrite(stored);
+        if (hasNews(stored, elsewhere, form)) {
+            return conflict(stored, form, elsewhere);
+        }
+        String jsonProblem = anyway ? null : value.jsonProblem(base);
+        if (jsonProblem != null) {
+            boolean indented =
+                    upload == null && form.textMapping().json() != TextMapping.Json.AS_IT_IS;
+            String note = indented ? " If you save it anyway, it keeps its indentation." : "";
+            return new Refusal(
+                    Refusal.Kind.INVALID_JSON, jsonProblem + " Nothing was saved." + note, form);
+        }
+        editor.write(stored, value);
+        return new Done("Saved.");
+    }
+
+    public ChangeOutcome delete(StoredKey stored, ValueForm form) {
+        String key = stored.key().visible();
+        UnreadWrite elsewhere = editor.unreadWrite(stored);
+        if (stored.values().isEmpty() && elsewhere == null) {
+            return new Done(key + " had no value any more.");
+        }
+        if (hasNews(stored, elsewhere, form)) {
+            return conflict(stored, form, elsewhere);
+        }
+        editor.delete(stored);
+        return new Done("Deleted " + key + ".");
+    }
+
+    /** Whether a change would replace a write about which the user has not been told. */
+    private static boolean hasNews(
+            StoredKey stored, @Nullable UnreadWrite elsewhere, ValueForm form) {
+        return !stored.versions().equals(form.seen())
+                || (elsewhere != null && !elsewhere.version().equals(form.seenElsewhere()));
+    }
+
+    private static Refusal conflict(
+            StoredKey stored, ValueForm form, @Nullable UnreadWrite elsewhere) {
+        String text;
+        if (stored.versions().equals(form.seen())) {
+            text = "";
+        } else if (stored.values().isEmpty()) {
+            text = "This key was deleted or has expired since you opened it. ";
+        } else if (form.seen().isEmpty()) {
+            text = "This key already had a value. ";
+        } else {
+            text = "This key was written since you opened it. ";
+        }
+        text += elsewhere == null ? "" : elsewhere.sentence() + " ";
+        return new Refusal(
+                Refusal.Kind.CONFLICT,
+                text + "Nothing was changed.",
+                form.havingSeen(stored, elsewhere));
+    }
+}
