@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The keys of a folder, as the counts of the nodes show them. For each set of owners, the count of
  * the owner in the middle is taken, so that one node which has missed writes or deletes does not
- * change the result. Owners that are known to be behind are left out of this.
+ * change the result. Owners that are known to be behind are left out of this. If all are behind, as
+ * in a split, only those with most recent writes are considered.
  *
  * @param certain whether all owners that have answered have the same keys, and are enough for a
  *     read
@@ -43,24 +43,32 @@ public record KeyCount(
      * @param old whether any of its copies lacks the last write
      * @param oldKeys how many are known to lack it
      * @param foreign how many of its copies belong to other nodes
+     * @param disputed whether its copies differ from another owner's, and the counts do not show
+     *     which are newer
      * @param pending whether its count differs only because writes are under way
      */
     public record Share(
-            long keys, long owned, boolean old, long oldKeys, long foreign, boolean pending) {
+            long keys,
+            long owned,
+            boolean old,
+            long oldKeys,
+            long foreign,
+            boolean disputed,
+            boolean pending) {
 
         Share(long keys, long owned, boolean old) {
-            this(keys, owned, old, 0, 0, false);
+            this(keys, owned, old, 0, 0, false, false);
         }
 
         Share asPending() {
-            return new Share(keys, keys - foreign, false, 0, foreign, true);
+            return new Share(keys, keys - foreign, false, 0, foreign, false, true);
         }
 
         /**
          * Whether the node lacks writes or deletes. Copies that it has to hand over are no fault.
          */
         public boolean differs() {
-            return old || current() != owned;
+            return old || disputed || current() != owned;
         }
 
         /** Returns the length of the bar: the keys that the node owns, and has up to date. */
@@ -68,9 +76,9 @@ public record KeyCount(
             return keys - oldKeys - foreign;
         }
 
-        /** There is no bar if an unknown number of copies is old. */
+        /** There is no bar if an unknown number of copies is old, and no full bar in a dispute. */
         public boolean hasBar() {
-            return owned > 0 && (!old || oldKeys > 0);
+            return owned > 0 && (!old || oldKeys > 0) && (!disputed || current() < owned);
         }
 
         /** Returns the length of a bar that is not full, such as "57 %"; otherwise empty. */
@@ -87,6 +95,9 @@ public record KeyCount(
             }
             if (old) {
                 return "some are old";
+            }
+            if (disputed) {
+                return "copies differ";
             }
             if (foreign > 0) {
                 return DisplayFormat.number(foreign) + " to move";
@@ -111,7 +122,7 @@ public record KeyCount(
                         .collect(Collectors.toSet())) {
             List<Tally> tallies = talliesOf(counts, owners, Set.of());
             List<Tally> complete = talliesOf(counts, owners, behind);
-            List<Tally> trusted = complete.isEmpty() ? tallies : complete;
+            List<Tally> trusted = complete.isEmpty() ? withMostRecentWrites(tallies) : complete;
             Tally middle = trusted.isEmpty() ? Tally.NONE : trusted.get(trusted.size() / 2);
             chosen.put(owners, middle);
             agreed &= tallies.stream().allMatch(one -> one.keyHash() == middle.keyHash());
@@ -143,6 +154,11 @@ public record KeyCount(
                 .toList();
     }
 
+    private static List<Tally> withMostRecentWrites(List<Tally> tallies) {
+        long most = tallies.stream().mapToLong(Tally::recent).max().orElse(0);
+        return tallies.stream().filter(tally -> tally.recent() == most).toList();
+    }
+
     private static Map<String, Missed> missed(Map<String, Tally> byOwners, Set<String> absent) {
         Map<String, Missed> missed = new HashMap<>();
         for (String node : absent) {
@@ -158,10 +174,6 @@ public record KeyCount(
         return missed;
     }
 
-    /**
-     * Example: n1 has 100 keys, and 60 of them were written since n2 left. n2 has 90 keys, and 20
-     * that are as recent. So it lacks 40 writes: 10 keys are missing, and 30 are old.
-     */
     private static Share share(
             String node,
             Map<String, Map<String, Tally>> counts,
@@ -171,7 +183,8 @@ public record KeyCount(
         long owned = 0;
         long foreign = 0;
         long oldKeys = 0;
-        boolean differs = false;
+        boolean old = false;
+        boolean disputed = false;
         for (var entry : chosen.entrySet()) {
             String owners = entry.getKey();
             Tally own = has.getOrDefault(owners, Tally.NONE);
@@ -179,29 +192,18 @@ public record KeyCount(
                 foreign += own.keys();
                 continue;
             }
-            owned += entry.getValue().keys();
-            Tally newest = newest(counts, owners, behind);
-            if (behind.contains(node) && own.cellHash() != 0 && newest.cellHash() != 0) {
-                long missing = Math.max(0, newest.keys() - own.keys());
-                oldKeys += Math.clamp(newest.recent() - own.recent() - missing, 0, own.keys());
-                differs |= own.keyHash() == newest.keyHash() && own.cellHash() != newest.cellHash();
-            }
+            OwnerStanding standing =
+                    OwnerStanding.of(
+                            own,
+                            behind.contains(node),
+                            talliesOf(counts, owners, Set.of()),
+                            talliesOf(counts, owners, behind));
+            owned += standing.disputed() ? own.keys() : entry.getValue().keys();
+            oldKeys += standing.oldKeys();
+            old |= standing.old();
+            disputed |= standing.disputed();
         }
-        return new Share(sum(has).keys(), owned, differs || oldKeys > 0, oldKeys, foreign, false);
-    }
-
-    /** Returns the tally of an owner that is not behind or, if all are, has most recent writes. */
-    private static Tally newest(
-            Map<String, Map<String, Tally>> counts, String owners, Set<String> behind) {
-        Function<String, Tally> tallyOf =
-                node -> counts.getOrDefault(node, Map.of()).getOrDefault(owners, Tally.NONE);
-        return counts.keySet().stream()
-                .filter(node -> isOwner(node, owners))
-                .max(
-                        Comparator.comparing((String node) -> !behind.contains(node))
-                                .thenComparingLong(node -> tallyOf.apply(node).recent()))
-                .map(tallyOf)
-                .orElse(Tally.NONE);
+        return new Share(sum(has).keys(), owned, old, oldKeys, foreign, disputed, false);
     }
 
     static boolean isOwner(String node, String owners) {

@@ -116,6 +116,58 @@ class KeyListingTest {
                 .isEqualTo("100: ");
     }
 
+    /** n1 and n2 have the same copies, and n3 is on the other side. The columns are tallies. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    # keys, key hash, newest, recent: of n1 and n2, and of n3
+                    only n3 has the newest value | 1 1 10 1 | 1 1 20 1 | some are old  | ''
+                    only n3 has written          | 9 1 10 0 | 9 1 20 2 | 2 old         | ''
+                    only n3 has a new key        | 0 0 0 0  | 1 1 20 1 | 1 missing     | ''
+                    n3 may have deleted a key    | 9 1 10 0 | 8 2 10 0 | copies differ | copies differ
+                    both sides have written      | 9 1 10 2 | 9 1 20 2 | some are old  | copies differ
+                    n3 has written less, later   | 9 1 10 5 | 9 1 20 2 | some are old  | 3 old
+                    """)
+    void inASplitTheTotalBlamesOnlyNodesThatAreKnownToLackAWrite(
+            String what, String ofN1, String ofN3, String remarkOfN1, String remarkOfN3) {
+        KeyCount total =
+                KeyCount.of(
+                        Map.of("n1", tally(ofN1, 7), "n2", tally(ofN1, 7), "n3", tally(ofN3, 8)),
+                        true,
+                        new CountContext(Set.of("n1", "n2", "n3"), Set.of(), 0));
+
+        assertThat(total.shares().get("n1").remark()).isEqualTo(remarkOfN1);
+        assertThat(total.shares().get("n3").remark()).isEqualTo(remarkOfN3);
+        assertThat(total.shares().get("n3").differs()).isEqualTo(!remarkOfN3.isEmpty());
+    }
+
+    /** Whichever nodes have missed writes of other keys. */
+    @ParameterizedTest
+    @CsvSource({"''", "n1", "n3", "n1 n2", "n1 n3", "n1 n2 n3"})
+    void theTotalOfOneKeyAgreesWithItsRow(String behind) {
+        Map<String, KeyFolderPage> pages =
+                Map.of(
+                        "n1", folder(tally("1 1 10 1", 7)),
+                        "n2", folder(tally("1 1 10 1", 7)),
+                        "n3", folder(tally("1 1 20 1", 8)));
+        CountContext context = new CountContext(Set.of(behind.split(" ")), Set.of(), 1_000);
+
+        KeyListing listing = KeyListing.of(QUERY, pages, true, context, "");
+
+        assertThat(listing.total().shares())
+                .isEqualTo(listing.rows().getFirst().count().shares())
+                .containsEntry("n3", new Share(1, 1, false));
+    }
+
+    private static Map<String, Tally> tally(String figures, long cellHash) {
+        long[] of = Stream.of(figures.split(" ")).mapToLong(Long::parseLong).toArray();
+        return of[0] == 0
+                ? Map.of()
+                : Map.of(FIRST, new Tally(of[0], of[0], of[1], of[2], cellHash, of[3]));
+    }
+
     /** Counts a folder of which n1 and n3 have 100 keys, 60 of them recent. */
     private static KeyCount countWith(Tally ofN2, boolean behind) {
         Map<String, Tally> whole = Map.of(FIRST, new Tally(100, 9, 1, 1, 7, 60));
@@ -133,7 +185,7 @@ class KeyListingTest {
     @Test
     void onlyABarThatIsNotFullHasAPercentage() {
         assertThat(new Share(999, 1_000, false).percent()).isEqualTo("99 %");
-        assertThat(new Share(100, 100, true, 70, 0, false).percent()).isEqualTo("30 %");
+        assertThat(new Share(100, 100, true, 70, 0, false, false).percent()).isEqualTo("30 %");
         assertThat(new Share(100, 100, false).percent()).isEmpty();
         assertThat(new Share(90, 100, true).percent()).isEmpty();
     }

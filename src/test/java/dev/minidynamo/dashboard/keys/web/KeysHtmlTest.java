@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 /** What the list of the page Keys says of a count. */
 class KeysHtmlTest extends AbstractDashboardTest {
 
-    private static final Share WHOLE = new Share(2_000, 2_000, false, 0, 0, false);
-    private static final Share ONE = new Share(1, 1, false, 0, 0, false);
+    private static final Share WHOLE = new Share(2_000, 2_000, false, 0, 0, false, false);
+    private static final Share ONE = new Share(1, 1, false, 0, 0, false, false);
 
     private final long anHourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
 
@@ -77,7 +77,7 @@ class KeysHtmlTest extends AbstractDashboardTest {
 
     @Test
     void aNodeThatIsBehindHasAShortBarAndSaysWhatItLacks() {
-        Document list = list("", folder(new Share(20, 2_000, false, 0, 0, false)));
+        Document list = list("", folder(new Share(20, 2_000, false, 0, 0, false, false)));
 
         assertThat(list.select("#total").text()).isEqualTo("2,000 keys, 2.0 KiB");
         assertThat(list.select("#list-rows tr > *").eachText())
@@ -124,7 +124,7 @@ class KeysHtmlTest extends AbstractDashboardTest {
     })
     void theCellOfAKeySaysWhatItsNodeHas(
             int keys, int owned, boolean old, boolean pending, String text, boolean differs) {
-        Share share = new Share(keys, owned, old, 0, 0, pending);
+        Share share = new Share(keys, owned, old, 0, 0, false, pending);
 
         var cell =
                 list("", row("k", Map.of("n2", share), Map.of()))
