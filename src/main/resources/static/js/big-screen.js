@@ -4,8 +4,10 @@ import { startConsole } from "./console.js";
 import { startForms } from "./forms.js";
 import { keyName } from "./key-names.js";
 import { pressForNode, showHelp } from "./keyboard.js";
+import { startRequests } from "./requests.js";
 import { follow, followInstead } from "./stream.js";
 import { startTheme } from "./theme.js";
+import { startWalk } from "./walk.js";
 
 /** The factors by which the letters of a box may shrink, so that long values stay whole. */
 const SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4];
@@ -14,11 +16,17 @@ const SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4];
 const MIN_ANSWERS = 3;
 
 /** The buttons and links that keys press, by their ids. */
-const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme" };
+const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme", o: "switch-ring" };
+
+const showsRing = document.body.dataset.show === "ring";
 
 startTheme();
 startForms();
 startConsole();
+if (showsRing) {
+  startRequests();
+  startWalk();
+}
 on("acted", followLastRequest);
 for (const news of ["snapshot", "delta"]) on(news, adjust);
 document.addEventListener("keydown", press);
@@ -46,7 +54,10 @@ function adjust({ fragments }) {
  * @param {HTMLFormElement} form
  */
 function followLastRequest(form) {
-  if (form.id === "console-form") history.replaceState(null, "", location.pathname);
+  if (form.id === "console-form") {
+    history.replaceState(null, "", location.pathname + (showsRing ? "?show=ring" : ""));
+    document.getElementById("switch-ring").search = showsRing ? "" : "show=ring";
+  }
   if (form.matches("#console-form, .merge")) followInstead(screenQuery()); // the answer does not wait for the next sample
 }
 

@@ -3,6 +3,7 @@
 import { on } from "./bus.js";
 import { fetchPart } from "./part.js";
 import { followAlso } from "./stream.js";
+import { whileWaiting } from "./toast.js";
 
 const STOPPED = ["down", "paused", "unknown"];
 
@@ -42,7 +43,7 @@ export async function confirmFilledKey(body) {
   if (!body.get("filledKey") || body.get("operation") === "get") return true;
   const place = document.getElementById("console-question");
   place.replaceChildren();
-  await fetchPart("parts/question", place.id, { method: "POST", body });
+  await whileWaiting(fetchPart("parts/question", place.id, { method: "POST", body }));
   if (!place.hasChildNodes()) return false; // the dashboard has refused, and a toast says why
   body.set("confirm", "yes");
   const dialog = place.querySelector("dialog");

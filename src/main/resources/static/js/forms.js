@@ -3,7 +3,7 @@ import { tell } from "./bus.js";
 import { confirmFilledKey } from "./console.js";
 import { fetchPart, PATIENCE } from "./part.js";
 import { informed } from "./stream.js";
-import { toast } from "./toast.js";
+import { toast, whileWaiting } from "./toast.js";
 
 const busy = new WeakSet();
 
@@ -44,7 +44,7 @@ async function send(event, form, how) {
   button.setAttribute("aria-disabled", "true"); // not disabled, which would take the focus from it
   try {
     if (!(await confirmFilledKey(body))) return;
-    await how(form, body, button.getAttribute("formaction") ?? form.getAttribute("action"));
+    await whileWaiting(how(form, body, button.getAttribute("formaction") ?? form.getAttribute("action")));
   } catch (error) {
     const late = error.name === "TimeoutError";
     toast(late ? "No answer in time. The action may still take effect." : "The dashboard does not answer.", false);

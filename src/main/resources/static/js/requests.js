@@ -15,7 +15,7 @@ const DELAY_MILLIS = 900;
 
 /**
  * @typedef {object} Hop
- * @property {string} from a node, or "" for the client
+ * @property {string | { x: number, y: number }} from a node, "" for the client, or a place in the picture
  * @property {string} to
  * @property {string} cause decides the colour
  * @property {string} [label] without one, the message is a dot
@@ -62,7 +62,7 @@ function showRead() {
  * @param {Hop} hop
  * @param {number} delay in milliseconds
  */
-function move({ from, to, cause, label }, delay) {
+export function move({ from, to, cause, label }, delay) {
   const layer = document.getElementById("requests");
   const [a, b] = [placeOf(from), placeOf(to)];
   if (!a || !b || from === to || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
@@ -75,9 +75,10 @@ function move({ from, to, cause, label }, delay) {
   message.animate([at(a), at(b)], timing).onfinish = () => message.remove();
 }
 
-/** @param {string} node */
+/** @param {Hop["from"]} node */
 function placeOf(node) {
   if (!node) return CLIENT;
+  if (typeof node === "object") return node;
   const disc = document.querySelector(`.disc[data-node="${CSS.escape(node)}"]`);
   return disc && { x: +disc.dataset.x, y: +disc.dataset.y };
 }

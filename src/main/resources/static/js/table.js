@@ -1,4 +1,5 @@
 // Lets the visitor choose the key that the ring shows.
+import { aimedKey, startAim } from "./aim.js";
 import { dropOtherAnswer } from "./console.js";
 import { followInstead } from "./stream.js";
 
@@ -16,6 +17,7 @@ export function startTable() {
   const leadOn = () => location.hash === "#hall" && location.replace(`big-screen?${chosen}`); // its address in earlier releases
   addEventListener("hashchange", leadOn);
   leadOn();
+  startAim();
   document.addEventListener("click", chooseByLink);
   document.getElementById("console").addEventListener("submit", chooseByConsole);
 }
@@ -31,6 +33,20 @@ function choose(key, encoded) {
   const before = chosen;
   chosen = query(key, encoded);
   if (chosen !== before) followInstead(liveQuery());
+  keepInAddress(key, encoded);
+}
+
+/**
+ * Puts a key into the address, so that Back and a reload show it again.
+ * @param {string} key
+ * @param {string} encoded
+ */
+function keepInAddress(key, encoded) {
+  const address = new URL(location.href);
+  for (const name of ["value", "keyEncoded"]) address.searchParams.delete(name);
+  address.searchParams.set("key", key);
+  if (key.includes("\\")) address.searchParams.set("keyEncoded", encoded); // only an escape such as \xff needs the bytes
+  history.replaceState(null, "", address);
 }
 
 /** @param {MouseEvent} event */
@@ -38,11 +54,12 @@ function chooseByLink(event) {
   const link = event.target.closest("[data-lookup]");
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
-  document.getElementById("console-key").value = link.dataset.lookup;
-  document.getElementById("console-encoded").value = link.dataset.encoded;
-  document.getElementById("console-filled").value = link.dataset.encoded;
+  const { lookup, encoded } = aimedKey(link);
+  document.getElementById("console-key").value = lookup;
+  document.getElementById("console-encoded").value = encoded;
+  document.getElementById("console-filled").value = encoded;
   dropOtherAnswer();
-  choose(link.dataset.lookup, link.dataset.encoded);
+  choose(lookup, encoded);
   if (!link.closest("#copies, #lookup")) document.getElementById("copies").scrollIntoView({ block: "nearest" });
 }
 

@@ -45,4 +45,15 @@ class BigScreenControllerTest extends AbstractDashboardTest {
         mvc.perform(get("/big-screen").param("key", "k".repeat(1025)))
                 .andExpect(status().isBadRequest());
     }
+
+    @Test
+    void theRingKeepsTheKeyOfTheAddressAndOutlastsARequestOfTheConsole() throws Exception {
+        assertThat(body(get("/big-screen").param("key", "a&b")))
+                .contains("big-screen?show=ring&amp;key=a%26b&amp;keyEncoded=a%2526b", "N = 3")
+                .doesNotContain("ring-svg");
+        assertThat(body(get("/big-screen").param("key", "a&b").param("show", "ring")))
+                .contains("ring-svg", "data-drawn=\"a&amp;b\"", "big-screen?key=a%26b", "N = 3");
+        mvc.perform(request("/big-screen", "get", "screen-c").param("show", "ring"))
+                .andExpect(redirectedUrl("big-screen?node=n1&mode=sloppy&show=ring"));
+    }
 }

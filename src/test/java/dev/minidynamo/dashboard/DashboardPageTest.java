@@ -79,7 +79,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     void aNodeThatCannotReportItsCopiesIsShownWithoutThem() throws Exception {
         assertThat(body(get("/").param("key", "lunch")))
                 .contains("n2 has an older version, which does not report its copies.")
-                .contains("data-state=\"unknown\"", "Log: 11.8 MiB");
+                .contains("data-state=\"unknown\"", "<b>11.8 MiB</b> on disk");
         assertThat(body(get("/hints?keeper=n1&target=n2"))).contains("does not list its hints");
     }
 

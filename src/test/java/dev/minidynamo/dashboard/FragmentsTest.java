@@ -41,9 +41,10 @@ class FragmentsTest extends AbstractDashboardTest {
     @CsvSource({
         "/?key=lunch, page=live&key=lunch&node=n1, 25",
         "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 25",
-        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 7",
+        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 8",
+        "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 13",
         "/keys?import, page=keys, 1",
-        "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 4"
+        "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 5"
     })
     void anUpdatedPageEqualsAReloadedOne(String address, String query, int count) throws Exception {
         // A sample can come between the two requests.
@@ -149,7 +150,8 @@ class FragmentsTest extends AbstractDashboardTest {
 
     @Test
     void aKeyStaysTextInFragments() throws Exception {
-        for (String page : List.of("live", "big-screen", "keys&list=true")) {
+        for (String page :
+                List.of("live", "big-screen", "big-screen&show=ring", "keys&list=true")) {
             assertThat(fragments("key=<script>x&page=" + page).toString())
                     .doesNotContain("<script>");
         }
@@ -164,5 +166,12 @@ class FragmentsTest extends AbstractDashboardTest {
         assertThat(live.required("stores").asString())
                 .containsPattern("(?s)class=\"shares\".*<span>\\d.*<progress");
         assertThat(live.required("node-apis").asString()).contains("API of n1", "API of n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/", "/keys", "/big-screen"})
+    void withoutJavaScriptAPageSaysThatItStandsStill(String address) throws Exception {
+        assertThat(body(get(address)))
+                .containsPattern("<noscript>.*stands still at \\d\\d:\\d\\d:\\d\\d");
     }
 }

@@ -73,7 +73,7 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
         }
         Matcher hints = HINTS.matcher(headline);
         if (hints.find() && hints.group(2).equals(column.node) && column.hints != null) {
-            assertThat(column.hints).as("%s", this).startsWith(hints.group(1) + " wait");
+            assertThat(column.hints).as("%s", this).startsWith(hints.group(1) + " to receive");
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.bigscreen;
 
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
@@ -17,10 +17,7 @@ import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,6 +25,7 @@ import java.util.stream.Stream;
  * What the big screen shows at one moment.
  *
  * @param row the key that the screen follows; null if there is none yet
+ * @param chosen whether a link or the console has named this key. If not, it is one that changes
  * @param sides the nodes in columns: the sides of a split, or else the halves that <i>Split the
  *     network</i> would separate, so that no node moves when the button is pressed
  */
@@ -35,6 +33,7 @@ public record BigScreen(
         String clusterHeadline,
         String keyHeadline,
         @Nullable KeyRow row,
+        boolean chosen,
         boolean split,
         List<List<NodeCard>> sides,
         List<ConsoleAnswer> answers) {
@@ -49,14 +48,18 @@ public record BigScreen(
     public record NodeCard(
             String node, @Nullable CopyCell cell, String note, List<HintTag> hints) {}
 
-    public static BigScreen of(ClusterSnapshot cluster, @Nullable Key key, ConsoleHistory history) {
+    /** Without a {@code chosen} key, the screen follows the same key as the ring on Live. */
+    public static BigScreen of(
+            ClusterSnapshot cluster, @Nullable Key chosen, ConsoleHistory history) {
+        Key key = chosen == null ? KeyCopiesTable.mostActive(cluster) : chosen;
         String headline = new ClusterHeadline(cluster).brief();
         NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         if (key == null) {
             return new BigScreen(
                     headline,
-                    "Put a value, and this screen follows its key.",
+                    "Put a value or switch on Traffic, and this screen follows a key.",
                     null,
+                    false,
                     split != null,
                     sides(cluster, split, node -> new NodeCard(node, null, "", List.of())),
                     List.of());
@@ -67,6 +70,7 @@ public record BigScreen(
                 headline,
                 new KeyHeadline(row.label(), copies, split).text(),
                 row,
+                chosen != null,
                 split != null,
                 sides(cluster, split, node -> card(node, row, copies)),
                 history.about(key));
@@ -97,7 +101,7 @@ public record BigScreen(
             CopyCell cell = row.cells().get(i);
             if (cell.node().equals(node)) {
                 String note = note(cell, copies.holdings().get(i));
-                return new NodeCard(node, cell, note, joined(cell.hints()));
+                return new NodeCard(node, cell, note, cell.joinedHints());
             }
         }
         return new NodeCard(node, null, "", List.of());
@@ -109,13 +113,8 @@ public record BigScreen(
         return current && change != null ? KeyCopiesTable.repair(change) : cell.note();
     }
 
-    private static List<HintTag> joined(List<HintTag> hints) {
-        Map<HintTag, List<String>> targets = new LinkedHashMap<>();
-        for (HintTag hint : hints) {
-            targets.computeIfAbsent(hint.withTarget(""), _ -> new ArrayList<>()).add(hint.target());
-        }
-        return targets.entrySet().stream()
-                .map(same -> same.getKey().withTarget(DisplayFormat.list(same.getValue())))
-                .toList();
+    /** Returns the key for the console's field, which a key of other clients does not fill. */
+    public @Nullable EncodedKey consoleKey() {
+        return chosen && row != null ? row.key() : null;
     }
 }

@@ -12,7 +12,9 @@ import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.HealthView;
+import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
@@ -33,9 +35,11 @@ import org.springframework.web.servlet.view.RedirectView;
 
 import tools.jackson.databind.JsonNode;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Serves the big screen, and carries out the requests of its console. */
 @Controller
@@ -51,13 +55,38 @@ public class BigScreenController {
 
     record Announcement(HealthView health) {}
 
-    record Nodes(BigScreen screen, List<List<ScreenNode>> sides, boolean readOnly) {}
+    record Nodes(BigScreen screen, List<List<ScreenNode>> sides, String from, boolean readOnly) {}
+
+    /** The parameter {@code show}. With "ring", a large ring takes the place of the cards. */
+    record Layout(@Nullable String show) {
+        boolean showsRing() {
+            return "ring".equals(show);
+        }
+
+        /** Returns the address to which a control leads back without JavaScript. */
+        String address() {
+            return showsRing() ? PAGE + "?show=ring" : PAGE;
+        }
+
+        /** Returns the address of the other layout, with the key of this address if it has one. */
+        String addressOfOther(EncodedKey key) {
+            StringJoiner query = new StringJoiner("&", PAGE + "?", "").setEmptyValue(PAGE);
+            if (!showsRing()) {
+                query.add("show=ring");
+            }
+            if (!key.text().isEmpty()) {
+                query.add("key=" + EncodedKey.encode(key.text()));
+                query.add("keyEncoded=" + EncodedKey.encode(key.encoded()));
+            }
+            return query.toString();
+        }
+    }
 
     record Answers(BigScreen screen, DisplayFormat words, long now) {}
 
     record Choices(ConsoleChoices choices) {}
 
-    record Actions(HealthView health, TrafficView traffic, boolean readOnly) {}
+    record Actions(HealthView health, TrafficView traffic, String from, boolean readOnly) {}
 
     private final ClusterPoller poller;
     private final EventStreamHub hub;
@@ -82,20 +111,22 @@ public class BigScreenController {
     }
 
     @GetMapping("/" + PAGE)
-    String page(ConsoleFields form, Model model) {
+    String page(ConsoleFields form, Layout layout, Model model) {
         Key key = follow(form);
         if (key != null && !poller.snapshot().copies().covers(key)) {
             poller.look();
         }
-        return update(form, model);
+        return update(form, layout, model);
     }
 
     /** Returns the page without waiting for the nodes. */
     @GetMapping("/parts/" + PAGE)
-    String update(ConsoleFields fields, Model model) {
+    String update(ConsoleFields fields, Layout layout, Model model) {
         Moment moment = hub.moment();
         ConsoleForm form = fields.request(moment.snapshot());
-        model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields)))
+        model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields, layout)))
+                .addAttribute("showsRing", layout.showsRing())
+                .addAttribute("otherLayout", layout.addressOfOther(fields.encodedKey()))
                 .addAttribute("moment", moment)
                 .addAttribute("form", form)
                 .addAttribute(
@@ -105,23 +136,36 @@ public class BigScreenController {
     }
 
     @GetMapping(path = "/events", params = "page=" + PAGE)
-    SseEmitter stream(ConsoleFields fields) {
-        return hub.connect(view(fields));
+    SseEmitter stream(ConsoleFields fields, Layout layout) {
+        return hub.connect(view(fields, layout));
     }
 
     @GetMapping(path = "/events/state", params = "page=" + PAGE)
     @ResponseBody
-    JsonNode poll(ConsoleFields fields) {
-        return hub.state(view(fields));
+    JsonNode poll(ConsoleFields fields, Layout layout) {
+        return hub.state(view(fields, layout));
     }
 
-    private EventStreamHub.PageView view(ConsoleFields fields) {
+    private EventStreamHub.PageView view(ConsoleFields fields, Layout layout) {
         follow(fields); // refuses an invalid key before the stream begins
-        return moment -> renderer.render(fragments(moment, fields));
+        return moment -> renderer.render(fragments(moment, fields, layout));
     }
 
-    private List<Fragment> fragments(Moment moment, ConsoleFields fields) {
-        BigScreen screen = BigScreen.of(moment.snapshot(), follow(fields), history);
+    private List<Fragment> fragments(Moment moment, ConsoleFields fields, Layout layout) {
+        Key key = follow(fields);
+        List<Fragment> all =
+                new ArrayList<>(cardsAndControls(moment, fields, key, layout.address()));
+        all.add(RingFragments.quorum(moment.snapshot().config()));
+        if (layout.showsRing()) {
+            KeyCopiesTable table = KeyCopiesTable.of(moment.snapshot(), key, moment.totalKeys());
+            all.addAll(RingFragments.picture(moment.cluster(), table));
+        }
+        return all;
+    }
+
+    private List<Fragment> cardsAndControls(
+            Moment moment, ConsoleFields fields, @Nullable Key key, String from) {
+        BigScreen screen = BigScreen.of(moment.snapshot(), key, history);
         HealthView health = moment.cluster().health();
         ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
         boolean readOnly = settings.readOnly();
@@ -134,11 +178,16 @@ public class BigScreenController {
                 new Fragment(
                         PAGE,
                         "nodes",
-                        new Nodes(screen, ScreenNode.sides(screen, moment.cluster()), readOnly)),
+                        new Nodes(
+                                screen,
+                                ScreenNode.sides(screen, moment.cluster()),
+                                from,
+                                readOnly)),
                 new Fragment(PAGE, "answers", new Answers(screen, WORDS, now)),
                 new Fragment(PAGE, "console-node", new Choices(choices)),
                 new Fragment(PAGE, "console-mode", new Choices(choices)),
-                new Fragment(PAGE, "actions", new Actions(health, moment.traffic(), readOnly)));
+                new Fragment(
+                        PAGE, "actions", new Actions(health, moment.traffic(), from, readOnly)));
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */
@@ -156,10 +205,15 @@ public class BigScreenController {
      * question about the request, returns the page with it instead.
      */
     @PostMapping("/" + PAGE)
-    ModelAndView send(ConsoleFields form, @RequestParam Map<String, String> sent, Model model) {
+    ModelAndView send(
+            ConsoleFields form,
+            Layout layout,
+            @RequestParam Map<String, String> sent,
+            Model model) {
         ConsoleQuestion question = ConsoleQuestion.about(form, poller.snapshot());
         if (question != null) {
-            return new ModelAndView(page(form, model), Map.of("question", question, "sent", sent));
+            return new ModelAndView(
+                    page(form, layout, model), Map.of("question", question, "sent", sent));
         }
         ConsoleForm request = form.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {
@@ -179,7 +233,7 @@ public class BigScreenController {
                                 PAGE,
                                 EncodedKey.encode(request.node()),
                                 EncodedKey.encode(request.mode()));
-        RedirectView redirect = new RedirectView(page);
+        RedirectView redirect = new RedirectView(layout.showsRing() ? page + "&show=ring" : page);
         redirect.setStatusCode(HttpStatus.SEE_OTHER);
         redirect.setExposeModelAttributes(false);
         return new ModelAndView(redirect);

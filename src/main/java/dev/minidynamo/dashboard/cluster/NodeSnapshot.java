@@ -9,9 +9,36 @@ import dev.minidynamo.store.model.NodeId;
 
 import java.util.List;
 
-/** The state of one node at one moment, and the time since which it is in this condition. */
+/**
+ * The state of one node at one moment.
+ *
+ * @param sinceMillis the time since which it is in this condition
+ * @param caughtUpMillis when its process had received what it had missed before its start; while it
+ *     is still receiving that, the time of the snapshot
+ */
 public record NodeSnapshot(
-        NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport lastReport) {
+        NodeProcessView view,
+        NodeCondition condition,
+        long sinceMillis,
+        LastReport lastReport,
+        long caughtUpMillis) {
+
+    /** The time for which pages say how a restarted node has recovered. */
+    private static final long JUST_RECOVERED_MILLIS = 30_000;
+
+    /** Creates the snapshot of a node that had nothing to catch up on after its start. */
+    public NodeSnapshot(
+            NodeProcessView view,
+            NodeCondition condition,
+            long sinceMillis,
+            LastReport lastReport) {
+        this(
+                view,
+                condition,
+                sinceMillis,
+                lastReport,
+                lastReport.atMillis() - lastReport.uptimeMillis());
+    }
 
     /**
      * The last report of a node, and whether it still answers. {@code atMillis} is the time of the
@@ -28,6 +55,10 @@ public record NodeSnapshot(
 
         public static final LastReport NOTHING =
                 new LastReport(JsonMapping.MAPPER.readValue(EMPTY, NodeReport.class), 0, false);
+
+        long uptimeMillis() {
+            return report.clock().wallMillis() - report.startedMillis();
+        }
     }
 
     public String id() {
@@ -44,7 +75,12 @@ public record NodeSnapshot(
 
     /** Returns how long the process had run at its last report. */
     public long uptimeMillis() {
-        return report().clock().wallMillis() - report().startedMillis();
+        return lastReport.uptimeMillis();
+    }
+
+    /** Whether, at its last report, the node was recovering from its start or had just done so. */
+    public boolean hasJustRecovered() {
+        return lastReport.atMillis() - caughtUpMillis < JUST_RECOVERED_MILLIS;
     }
 
     /** Returns the nodes without which this node cannot finish catching up. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes a snapshot from each round of answers, and decides the condition of each node. */
@@ -49,6 +50,10 @@ public final class SnapshotAssembler {
     private final Map<NodeId, Long> awayMillis = new HashMap<>();
 
     private final Map<NodeId, NodeSnapshot> previous = new HashMap<>();
+
+    /** The nodes that were starting, or lacked data, in the previous snapshot. */
+    private Set<String> recovering = Set.of();
+
     private long linkFaultMillis;
 
     public SnapshotAssembler(CopyPoller copyPoller) {
@@ -73,13 +78,42 @@ public final class SnapshotAssembler {
             }
             NodeSnapshot old = previous.get(view.id());
             long since = old != null && old.condition() == condition ? old.sinceMillis() : now;
-            nodes.add(new NodeSnapshot(view, condition, since, lastReport(view.id())));
+            nodes.add(
+                    new NodeSnapshot(
+                            view,
+                            condition,
+                            since,
+                            lastReport(view.id()),
+                            caughtUpMillis(view.id(), now)));
             previous.put(view.id(), nodes.getLast());
         }
         Ring ringCopy = new Ring(ring);
         ClusterCopies copies =
                 copyPoller.assemble(ids, id -> lastReport(id).answering(), ringCopy, now);
-        return new ClusterSnapshot(now, ringCopy, nodes, links, copies, linkFaultMillis);
+        ClusterSnapshot snapshot =
+                new ClusterSnapshot(now, ringCopy, nodes, links, copies, linkFaultMillis);
+        recovering =
+                nodes.stream()
+                        .filter(node -> node.hasJustRecovered() && isRecovering(snapshot, node))
+                        .map(NodeSnapshot::id)
+                        .collect(Collectors.toSet());
+        return snapshot;
+    }
+
+    private static boolean isRecovering(ClusterSnapshot snapshot, NodeSnapshot node) {
+        return node.condition() == NodeCondition.STARTING
+                || (node.healthy() && snapshot.lagOf(node).behind());
+    }
+
+    /** Returns {@link NodeSnapshot#caughtUpMillis} for the snapshot that is being made. */
+    private long caughtUpMillis(NodeId node, long now) {
+        NodeSnapshot old = previous.get(node);
+        LastReport last = lastReport(node);
+        if (old == null || old.lastReport().atMillis() == 0) {
+            return last.atMillis() - last.uptimeMillis(); // it may have run for long
+        }
+        boolean restarted = old.report().startedMillis() != last.report().startedMillis();
+        return restarted || recovering.contains(node.value()) ? now : old.caughtUpMillis();
     }
 
     private void remember(NodeProcessView view, @Nullable NodeReport report, long now) {

@@ -4,8 +4,10 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * What the nodes have reported about their copies, at one moment.
@@ -49,5 +51,22 @@ public record ClusterCopies(
                                 .filter(hint -> hint.target().equals(node))
                                 .skip(1))
                 .count();
+    }
+
+    /**
+     * Returns the number of keys that the hints for some targets are about. Only the rows show
+     * this, so the result is {@code hints} itself unless the rows have exactly that many hints.
+     */
+    public long keysOfHints(long hints, Predicate<NodeId> target) {
+        long[] byRow =
+                rows.stream()
+                        .mapToLong(row ->
+                                row.holdings().stream()
+                                        .flatMap(holding -> holding.hints().stream())
+                                        .filter(hint -> target.test(hint.target()))
+                                        .count())
+                        .filter(count -> count > 0)
+                        .toArray();
+        return Arrays.stream(byRow).sum() == hints ? byRow.length : hints;
     }
 }

@@ -17,11 +17,15 @@ import java.util.stream.Collectors;
 /** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
 public record ClusterHeadline(ClusterSnapshot snapshot) {
 
-    /** The time for which the headline says how a restarted node has caught up. */
-    private static final long JUST_RESTARTED_MILLIS = 30_000;
-
     String text() {
-        return text(hints(DisplayFormat.count(snapshot.hints(), "hint")));
+        return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + repeatedKeys());
+    }
+
+    /** Explains why there are more hints than keys: several nodes keep a hint of the same key. */
+    private String repeatedKeys() {
+        long hints = snapshot.hints();
+        long keys = snapshot.copies().keysOfHints(hints, _ -> true);
+        return keys < hints ? " (" + DisplayFormat.count(keys, "key") + ")" : "";
     }
 
     /** Leaves out the number of hints, for a page whose bars count the missed writes. */
@@ -227,7 +231,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                     && report.hintsReceived() > 0
                     && report.start().foundData()
                     && report.startedMillis() == node.report().startedMillis()
-                    && node.uptimeMillis() < JUST_RESTARTED_MILLIS
+                    && node.hasJustRecovered()
                     && isLastNews(node)) {
                 return Optional.of(
                         "%s is back: it %sreplayed %s from its disk, then received %s"

@@ -1,6 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
@@ -9,6 +12,7 @@ import java.util.Map;
  * What all pages show of one snapshot. It holds every decision, so templates only show it.
  *
  * @param page changes with the members, their ring, and the default mode
+ * @param divide null unless the ring shows a split as a line
  */
 public record ClusterView(
         String page,
@@ -17,7 +21,8 @@ public record ClusterView(
         RingGeometry ring,
         List<NodeHead> heads,
         List<NodeFigures> figures,
-        List<LinkView> links) {
+        List<LinkView> links,
+        @Nullable RingDivide divide) {
 
     /** {@code actionsInProgress} has a text such as "killing…" for each node that has one. */
     public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
@@ -33,7 +38,10 @@ public record ClusterView(
                 ring,
                 NodeHead.all(snapshot, ring, actionsInProgress),
                 snapshot.nodes().stream().map(node -> NodeFigures.of(snapshot, node)).toList(),
-                ring.lines().stream().map(line -> LinkView.of(snapshot, line)).toList());
+                ring.lines().stream().map(line -> LinkView.of(snapshot, line)).toList(),
+                NetworkSplit.of(snapshot)
+                        .flatMap(split -> RingDivide.of(split, ring))
+                        .orElse(null));
     }
 
     /** Returns the head of a node; throws if the page does not show it. */

@@ -5,6 +5,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.dashboard.live.Measure.Weight;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.storage.SetAsideStatus;
 
@@ -16,9 +17,8 @@ import java.util.List;
  *
  * @param stale whether the node does not answer, so that these are its last figures
  * @param problem why the node's copies cannot be shown although it answers, or an empty text
- * @param waiting says how many hints wait for this node; empty if there are none, or if it answers
- *     and keeps hints itself
- * @param note says that the node keeps no hints, or has received some, or an empty text
+ * @param hints the other figures about hints, such as the number that the node has yet to receive
+ * @param note says that delivery is paused, or that nothing is known; usually empty
  */
 public record HintsAndDiskColumn(
         String node,
@@ -26,7 +26,7 @@ public record HintsAndDiskColumn(
         KeyShare share,
         String problem,
         List<KeptHints> kept,
-        String waiting,
+        List<Measure> hints,
         String note,
         LogUsageChart disk) {
 
@@ -48,15 +48,16 @@ public record HintsAndDiskColumn(
                         .filter(target -> target.count() > 0)
                         .map(target -> kept(target, silentMillis))
                         .toList();
-        String waiting = node.answering() && !kept.isEmpty() ? "" : waiting(snapshot, node);
+        List<Measure> hints =
+                node.answering() && !kept.isEmpty() ? List.of() : figures(snapshot, node, copies);
         return new HintsAndDiskColumn(
                 node.id(),
                 !node.answering(),
                 KeyShare.of(snapshot, node),
                 node.answering() ? problem(snapshot, copies) : "",
                 kept,
-                waiting,
-                note(node, copies, kept.isEmpty() && waiting.isEmpty()),
+                hints,
+                note(node, hints),
                 withSetAside(LogUsageChart.of(node, copies.report(), sliceBytes), node));
     }
 
@@ -67,13 +68,7 @@ public record HintsAndDiskColumn(
         }
         List<String> problems = new ArrayList<>(disk.problems());
         problems.add(setAside.notice());
-        return new LogUsageChart(
-                disk.paths(),
-                disk.size(),
-                disk.replay(),
-                disk.start(),
-                disk.justStarted(),
-                problems);
+        return new LogUsageChart(disk.paths(), disk.figures(), problems);
     }
 
     private static KeptHints kept(HintStatus.Target target, long silentMillis) {
@@ -83,35 +78,59 @@ public record HintsAndDiskColumn(
                 DisplayFormat.duration(target.oldestAgeMillis() + silentMillis));
     }
 
-    private static String waiting(ClusterSnapshot snapshot, NodeSnapshot node) {
-        long count = snapshot.hintsFor(node.id());
-        if (count == 0) {
-            return "";
+    private static List<Measure> figures(
+            ClusterSnapshot snapshot, NodeSnapshot node, LatestNodeCopiesReport copies) {
+        long waiting = snapshot.hintsFor(node.id());
+        if (waiting > 0) {
+            return waiting(snapshot, node, waiting);
         }
-        return "%s %s for it on %s"
-                .formatted(
-                        DisplayFormat.number(count),
-                        count == 1 ? "waits" : "wait",
-                        DisplayFormat.list(snapshot.keepersFor(node.id())));
-    }
-
-    private static String note(NodeSnapshot node, LatestNodeCopiesReport copies, boolean none) {
-        LocalCopiesReport report = copies.report();
         if (node.lastReport().atMillis() == 0) {
-            return none ? "unknown" : "";
-        }
-        if (node.report().hints().paused()) {
-            return "delivery is paused";
-        }
-        if (!none) {
-            return "";
+            return List.of();
         }
         if (!node.answering()) {
-            return "none wait for it";
+            return List.of(
+                    Measure.of(0, "to receive", "no node keeps a hint for it", Weight.USUAL));
         }
-        return report != null && copies.isCurrent() && report.hintsReceived() > 0
-                ? "received " + DisplayFormat.number(report.hintsReceived()) + " since its start"
-                : "keeps none";
+        Measure none = Measure.of(0, "kept", "hints that it keeps for other nodes", Weight.USUAL);
+        LocalCopiesReport report = copies.report();
+        if (report == null || !copies.isCurrent() || report.hintsReceived() == 0) {
+            return List.of(none);
+        }
+        return List.of(
+                none,
+                Measure.of(
+                        report.hintsReceived(),
+                        "received",
+                        "hints that it has received since its process started",
+                        Weight.USUAL));
+    }
+
+    private static List<Measure> waiting(ClusterSnapshot snapshot, NodeSnapshot node, long count) {
+        String keepers = DisplayFormat.list(snapshot.keepersFor(node.id()));
+        Measure hints =
+                Measure.of(
+                        count,
+                        "to receive",
+                        "hints that are kept for it on " + keepers,
+                        Weight.NOTABLE);
+        long keys = snapshot.copies().keysOfHints(count, node.view().id()::equals);
+        if (keys == count) {
+            return List.of(hints);
+        }
+        return List.of(
+                hints,
+                Measure.of(
+                        keys,
+                        keys == 1 ? "key" : "keys",
+                        "several nodes keep a hint of the same key",
+                        Weight.USUAL));
+    }
+
+    private static String note(NodeSnapshot node, List<Measure> hints) {
+        if (node.lastReport().atMillis() == 0) {
+            return hints.isEmpty() ? "unknown" : "";
+        }
+        return node.report().hints().paused() ? "delivery is paused" : "";
     }
 
     private static String problem(ClusterSnapshot snapshot, LatestNodeCopiesReport copies) {

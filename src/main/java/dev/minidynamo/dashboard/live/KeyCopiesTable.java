@@ -14,15 +14,18 @@ import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,12 +34,14 @@ import java.util.stream.Stream;
  * The table "What each node has" of one page, and the key that its ring shows.
  *
  * @param shown the row that the ring shows; null if there is no row
+ * @param example where a key would go, if there is no row; otherwise null
  * @param more says how many other keys have a value; empty if none is known
  * @param unconfirmed explains the keys whose newest write has too few copies; usually empty
  */
 public record KeyCopiesTable(
         List<KeyRow> rows,
         @Nullable KeyRow shown,
+        @Nullable KeyRow example,
         String more,
         String unconfirmed,
         List<HintsAndDiskColumn> columns,
@@ -53,6 +58,9 @@ public record KeyCopiesTable(
 
     /** The time for which the ring prefers a key that a client has written to the traffic. */
     private static final long FOLLOWED_MILLIS = 10_000;
+
+    /** The first key of the README. */
+    private static final Key EXAMPLE = Key.utf8("hello");
 
     /** One key, with its place on the ring and the way from there to its owners. */
     public record KeyRow(EncodedKey key, String label, RingWalk walk, List<CopyCell> cells) {
@@ -79,12 +87,27 @@ public record KeyCopiesTable(
             List<ValueLabel> values,
             String note,
             String why,
-            List<HintTag> hints) {}
+            List<HintTag> hints) {
+
+        /**
+         * Returns the hints, of which those with the same values are one tag with several targets.
+         */
+        public List<HintTag> joinedHints() {
+            Map<HintTag, List<String>> targets = new LinkedHashMap<>();
+            for (HintTag hint : hints) {
+                targets.computeIfAbsent(hint.withTarget(""), _ -> new ArrayList<>())
+                        .add(hint.target());
+            }
+            return targets.entrySet().stream()
+                    .map(same -> same.getKey().withTarget(DisplayFormat.list(same.getValue())))
+                    .toList();
+        }
+    }
 
     /** A hint; {@code old} says whether a later write has replaced its values. */
     public record HintTag(String target, List<ValueLabel> values, boolean old) {
 
-        public HintTag withTarget(String other) {
+        private HintTag withTarget(String other) {
             return new HintTag(other, values, old);
         }
     }
@@ -171,10 +194,45 @@ public record KeyCopiesTable(
         return new KeyCopiesTable(
                 rows,
                 shownRow < 0 ? null : rows.get(shownRow),
+                shownRow < 0 ? example(snapshot) : null,
                 more(snapshot, keys, totalKeys),
                 unconfirmed(snapshot, keys),
                 HintsAndDiskColumn.all(snapshot),
                 deliveries);
+    }
+
+    /** Returns a row that names the owners of a key, and says nothing about their copies. */
+    private static KeyRow example(ClusterSnapshot snapshot) {
+        List<NodeId> owners = snapshot.ring().owners(EXAMPLE);
+        List<CopyCell> cells = new ArrayList<>();
+        for (NodeId owner : owners) {
+            cells.add(
+                    new CopyCell(
+                            owner.value(),
+                            "example",
+                            cells.size() + 1,
+                            false,
+                            List.of(),
+                            "owner",
+                            "",
+                            List.of()));
+        }
+        return new KeyRow(
+                EncodedKey.of(EXAMPLE),
+                "example: " + EXAMPLE,
+                RingWalk.of(snapshot.ring(), EXAMPLE),
+                cells);
+    }
+
+    /** Returns the key that the ring draws: the shown row, or else the example. */
+    public KeyRow drawn() {
+        return Objects.requireNonNull(shown == null ? example : shown);
+    }
+
+    /** Returns the key that a page follows if its visitor has chosen none; null without rows. */
+    public static @Nullable Key mostActive(ClusterSnapshot snapshot) {
+        List<KeyCopyComparison> keys = snapshot.copies().rows();
+        return keys.isEmpty() ? null : mostActive(snapshot, keys);
     }
 
     /** Says why a node that refuses writes has a newer value than the others. */
@@ -204,7 +262,7 @@ public record KeyCopiesTable(
                 && snapshot.availability().refusingWrites().containsAll(holders);
     }
 
-    /** The number is a lower bound, unless each node has every key. */
+    /** The number is a lower bound, unless each node has every key or the total is exact. */
     private static String more(
             ClusterSnapshot snapshot, List<KeyCopyComparison> rows, long totalKeys) {
         Set<Key> shown = rows.stream().map(KeyCopyComparison::key).collect(Collectors.toSet());
@@ -213,8 +271,10 @@ public record KeyCopiesTable(
                         .mapToLong(node -> otherKeys(snapshot, node, shown))
                         .max()
                         .orElse(0);
-        boolean exact = snapshot.nodes().size() == snapshot.config().n();
-        count = exact ? count : Math.max(count, totalKeys - rows.size());
+        boolean onEachNode = snapshot.nodes().size() == snapshot.config().n();
+        long withRow = rows.stream().filter(KeyCopyComparison::mayHaveValue).count();
+        count = onEachNode ? count : Math.max(count, totalKeys - withRow);
+        boolean exact = onEachNode || KeyTotal.isExact(snapshot);
         if (count <= 0) {
             return "";
         }

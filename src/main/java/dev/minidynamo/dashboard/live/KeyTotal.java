@@ -9,7 +9,8 @@ import java.util.Map;
 
 /**
  * A lower bound for the keys of the cluster, which falls only if keys are deleted or expire. No
- * node's own count will do, because each gives keys away when another one joins.
+ * node's own count will do, because each gives keys away when another one joins. While every key is
+ * on its N owners and nowhere else, the bound is the exact number.
  */
 final class KeyTotal {
 
@@ -30,7 +31,37 @@ final class KeyTotal {
             }
         }
         deadByNode = dead;
-        atLeast = Math.clamp(atLeast, snapshot.keys(), copies);
+        long fromCopies =
+                isRingAtRest(snapshot)
+                        ? Math.ceilDiv(runningCopies(snapshot), snapshot.config().n())
+                        : 0;
+        atLeast =
+                isExact(snapshot)
+                        ? fromCopies
+                        : Math.clamp(atLeast, Math.max(snapshot.keys(), fromCopies), copies);
         return atLeast;
+    }
+
+    /** Whether each key has N copies, as far as the reports show it. */
+    static boolean isExact(ClusterSnapshot snapshot) {
+        return isRingAtRest(snapshot)
+                && snapshot.nodes().stream()
+                        .allMatch(node -> node.healthy() && !snapshot.lagOf(node).behind())
+                && runningCopies(snapshot) % snapshot.config().n() == 0
+                && runningCopies(snapshot) >= snapshot.keys() * snapshot.config().n();
+    }
+
+    /** Whether no key has more than N copies, as it has while it moves to another owner. */
+    private static boolean isRingAtRest(ClusterSnapshot snapshot) {
+        return snapshot.ring().members().staying().size() == snapshot.nodes().size()
+                && snapshot.running()
+                        .map(NodeSnapshot::report)
+                        .allMatch(report ->
+                                report.ringEpoch() == snapshot.ring().members().changes()
+                                        && report.antiEntropy().strays() == 0);
+    }
+
+    private static long runningCopies(ClusterSnapshot snapshot) {
+        return snapshot.running().mapToLong(node -> node.report().store().liveKeys()).sum();
     }
 }

@@ -40,8 +40,13 @@ public record LinkView(
         return new LinkView(line.a(), line.b(), "ok", "", stopsWrites);
     }
 
+    /** Returns its line as an SVG path. */
+    public String path() {
+        return new RingGeometry.Line(a, b).path();
+    }
+
     /** Returns the SVG transform to the middle of its line. */
     public String middle() {
-        return "translate(" + (a.x() + b.x()) / 2 + " " + (a.y() + b.y()) / 2 + ")";
+        return "translate(" + new RingGeometry.Line(a, b).middle() + ")";
     }
 }

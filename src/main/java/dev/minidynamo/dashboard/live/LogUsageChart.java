@@ -6,6 +6,7 @@ import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.dashboard.live.Measure.Weight;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
@@ -18,30 +19,22 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * A chart of the log of a node as a strip, and in words. Each bar is a slice of the log, filled as
- * far as its records are live. The strips of all nodes have the same scale.
+ * A chart of the log of a node as a strip, and in figures. Each bar is a slice of the log, filled
+ * as far as its records are live. The strips of all nodes have the same scale.
  *
  * @param paths null if the node has not reported where its records lie
- * @param replay says what the restart of a node that is down will do, or how much a running node
- *     has written since its snapshot
- * @param start says what the last start did
- * @param justStarted whether the last start was a moment ago, and found data
+ * @param figures none if the node has never reported
  */
-public record LogUsageChart(
-        @Nullable Paths paths,
-        String size,
-        String replay,
-        String start,
-        boolean justStarted,
-        List<String> problems) {
+public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<String> problems) {
 
     private static final int BAR_PITCH = 6;
     private static final int BAR_WIDTH = 4;
     private static final int TOP = 4;
     private static final int HEIGHT = 16;
 
-    /** Long enough to find the chart after a restart, and to read what was replayed. */
-    private static final long JUST_STARTED_MILLIS = 30_000;
+    private static final String REPLACED = "records that a later write has replaced";
+    private static final String TO_REPLAY =
+            "a restart reads the records after the last snapshot, or all if there is none";
 
     /** The SVG paths of the strip, in a box of 196 by 26 units. A path may be empty. */
     public record Paths(String bars, String live, String mark, String unsynced) {}
@@ -61,73 +54,91 @@ public record LogUsageChart(
         StoreStatus store = node.report().store();
         List<String> problems = problems(store, report);
         if (report == null) {
-            String size =
-                    node.lastReport().atMillis() == 0
-                            ? "unknown"
-                            : "Log: %s, of which %s are replaced."
-                                    .formatted(
-                                            DisplayFormat.bytes(store.log().bytes()),
-                                            DisplayFormat.bytes(store.deadBytes()));
-            return new LogUsageChart(null, size, "", "", false, problems);
+            List<Measure> figures =
+                    List.of(
+                            size(store.log().bytes(), "on disk"),
+                            new Measure(
+                                    DisplayFormat.bytes(store.deadBytes()),
+                                    "replaced",
+                                    REPLACED,
+                                    Weight.USUAL));
+            return new LogUsageChart(
+                    null, node.lastReport().atMillis() == 0 ? List.of() : figures, problems);
         }
         LogSpaceMap log = report.log();
-        boolean running = node.answering();
-        return new LogUsageChart(
-                paths(log, sliceBytes),
-                size(log, running),
-                replay(log, node.condition() == NodeCondition.DOWN),
-                running ? start(report.start()) : "",
-                running && report.start().foundData() && node.uptimeMillis() < JUST_STARTED_MILLIS,
-                problems);
+        List<Measure> figures =
+                new ArrayList<>(node.answering() ? ofRunning(log) : ofSilent(log, node));
+        if (node.answering() && report.start().foundData()) {
+            figures.addAll(
+                    ofStart(
+                            report.start(),
+                            node.hasJustRecovered() ? Weight.NOTABLE : Weight.MINOR));
+        }
+        return new LogUsageChart(paths(log, sliceBytes), figures, problems);
+    }
+
+    private static List<Measure> ofRunning(LogSpaceMap log) {
+        List<Measure> figures =
+                new ArrayList<>(List.of(records(log), size(log.bytes(), "on disk"), replaced(log)));
+        if (log.snapshotBytes() != null) {
+            figures.add(Measure.of(log.replayRecords(), "since snapshot", TO_REPLAY, Weight.MINOR));
+        }
+        if (log.unsyncedRecords() > 0) {
+            figures.add(
+                    Measure.of(
+                            log.unsyncedRecords(),
+                            "unsynced",
+                            "records that a power loss would erase",
+                            Weight.MINOR));
+        }
+        return figures;
     }
 
     /** A node that no longer answers may have written more after its last report. */
-    private static String size(LogSpaceMap log, boolean running) {
-        if (log.records() == 0) {
-            return running ? "The log is empty." : "The log was empty.";
-        }
-        long dead = Math.max(0, log.records() - log.liveRecords());
-        String records =
-                "%s (%s), %s replaced"
-                        .formatted(
-                                DisplayFormat.count(log.records(), "record"),
-                                DisplayFormat.bytes(log.bytes()),
-                                dead == 0 ? "none" : DisplayFormat.number(dead));
-        if (!running) {
-            return "At least " + records + ".";
-        }
-        return log.unsyncedRecords() == 0
-                ? records + "."
-                : records + ", " + DisplayFormat.number(log.unsyncedRecords()) + " not yet synced.";
+    private static List<Measure> ofSilent(LogSpaceMap log, NodeSnapshot node) {
+        long toReplay = log.snapshotBytes() == null ? log.records() : log.replayRecords();
+        return List.of(
+                records(log).orMore(),
+                size(log.bytes(), "still on disk"),
+                node.condition() == NodeCondition.DOWN
+                        ? Measure.of(toReplay, "to replay", TO_REPLAY, Weight.NOTABLE).orMore()
+                        : replaced(log));
     }
 
-    private static String replay(LogSpaceMap log, boolean down) {
-        if (log.records() == 0) {
-            return "";
-        }
-        String records = DisplayFormat.count(log.replayRecords(), "record");
-        if (!down) {
-            return log.snapshotBytes() == null ? "" : records + " since the snapshot.";
-        }
-        return "The log is still on its disk. A restart "
-                + (log.snapshotBytes() == null
-                        ? "replays the whole log."
-                        : "loads the snapshot and replays at least " + records + ".");
-    }
-
-    private static String start(StoreStatus.Start start) {
+    private static List<Measure> ofStart(StoreStatus.Start start, Weight weight) {
+        Measure replayed =
+                Measure.of(
+                        start.recovery().records(),
+                        "replayed in " + DisplayFormat.number(start.millis()) + " ms",
+                        "the records that the last start has read from the log",
+                        weight);
         Long keys = start.snapshotKeys();
-        return !start.foundData()
-                ? ""
-                : "At its start it %sreplayed %s, in %s ms."
-                        .formatted(
-                                keys == null
-                                        ? ""
-                                        : "loaded a snapshot of "
-                                                + DisplayFormat.count(keys, "key")
-                                                + " and ",
-                                DisplayFormat.count(start.recovery().records(), "record"),
-                                DisplayFormat.number(start.millis()));
+        return keys == null
+                ? List.of(replayed)
+                : List.of(
+                        replayed,
+                        Measure.of(
+                                keys,
+                                "from snapshot",
+                                "the keys that the last start has loaded from a snapshot",
+                                Weight.MINOR));
+    }
+
+    private static Measure records(LogSpaceMap log) {
+        return Measure.of(
+                log.records(),
+                log.records() == 1 ? "record" : "records",
+                "each write appends a record to the log",
+                Weight.USUAL);
+    }
+
+    private static Measure size(long bytes, String label) {
+        return new Measure(DisplayFormat.bytes(bytes), label, "the size of the log", Weight.USUAL);
+    }
+
+    private static Measure replaced(LogSpaceMap log) {
+        return Measure.of(
+                Math.max(0, log.records() - log.liveRecords()), "replaced", REPLACED, Weight.USUAL);
     }
 
     private static List<String> problems(StoreStatus store, @Nullable LocalCopiesReport report) {

@@ -53,9 +53,55 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
         public String label() {
             return DisplayFormat.shortened(id, 8);
         }
+
+        /** Whether its hints stand above its disc, because the stripes are below it. */
+        public boolean isLow() {
+            return y > CENTRE + 1;
+        }
+
+        /** Returns how far its hints move sideways, away from the stripes. */
+        public long inward() {
+            return Math.round((CENTRE - x) / 8);
+        }
     }
 
-    public record Line(Node a, Node b) {}
+    /** The link between two nodes. That between opposite nodes bends around the client. */
+    public record Line(Node a, Node b) {
+
+        /** The distance from the centre at which a bent link passes, as a share of its length. */
+        private static final double BEND = 0.17;
+
+        private Point aside(double share) {
+            double x = (a.x + b.x) / 2;
+            double y = (a.y + b.y) / 2;
+            double bend = Math.hypot(x - CENTRE, y - CENTRE) < 1 ? share : 0;
+            return new Point(
+                    Math.round(x + bend * (b.y - a.y)), Math.round(y - bend * (b.x - a.x)));
+        }
+
+        Point middle() {
+            return aside(BEND);
+        }
+
+        String path() {
+            return String.format(
+                    Locale.ROOT,
+                    "M%d %dQ%s %d %d",
+                    Math.round(a.x),
+                    Math.round(a.y),
+                    aside(2 * BEND),
+                    Math.round(b.x),
+                    Math.round(b.y));
+        }
+    }
+
+    /** A place in the picture. Its text has the form that SVG takes. */
+    public record Point(long x, long y) {
+        @Override
+        public String toString() {
+            return x + " " + y;
+        }
+    }
 
     /** A part of the circle; its ends are in degrees. */
     private record Arc(double from, double to) {}
@@ -105,6 +151,13 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
                 : IntStream.range(0, ids.size()).boxed().toList();
     }
 
+    /** Returns the place at a distance from the centre; the angle is in radians. */
+    static Point point(double angle, double radius) {
+        return new Point(
+                Math.round(CENTRE + radius * Math.sin(angle)),
+                Math.round(CENTRE - radius * Math.cos(angle)));
+    }
+
     /** Returns the factor by which the discs shrink, so that they do not touch. */
     public double scale() {
         return Math.min(1, 5.6 / nodes.size());
@@ -115,12 +168,10 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
 
     /** Places the label of a key above or below the ring, where it covers nothing. */
     public KeyLabel labelAt(double degrees) {
-        double angle = Math.toRadians(degrees);
-        long markX = Math.round(CENTRE + MARK_RADIUS * Math.sin(angle));
-        long markY = Math.round(CENTRE - MARK_RADIUS * Math.cos(angle));
-        long x = Math.clamp(markX, 75, 725);
-        long y = markY < CENTRE ? 12 : 788;
-        return new KeyLabel(x, y, "M" + markX + " " + markY + "L" + x + " " + y);
+        Point mark = point(Math.toRadians(degrees), MARK_RADIUS);
+        long x = Math.clamp(mark.x(), 75, 725);
+        long y = mark.y() < CENTRE ? 12 : 788;
+        return new KeyLabel(x, y, "M" + mark + "L" + x + " " + y);
     }
 
     /** Returns the number of a node's colour in the style sheet. */

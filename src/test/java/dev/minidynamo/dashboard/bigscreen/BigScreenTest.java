@@ -78,4 +78,18 @@ class BigScreenTest {
                 .extracting(HintTag::target)
                 .containsExactly("n2 and n3", "n4");
     }
+
+    @Test
+    void withoutAChosenKeyItFollowsOneThatChangesAndLeavesTheConsoleEmpty() {
+        copies.copy("traffic/tea", "mint", 5_000, "n1", "n2", "n3")
+                .copy("traffic/herb", "dill", 5_000, "n1", "n3")
+                .hint("traffic/herb", "dill", 5_000, "n1", "n2");
+
+        BigScreen screen = BigScreen.of(copies.in(healthy(3)), null, new ConsoleHistory());
+
+        assertThat(screen.keyHeadline())
+                .isEqualTo("n2 has missed a write of traffic/herb. n1 keeps it as a hint.");
+        assertThat(screen.consoleKey()).isNull();
+        assertThat(screen(healthy(3)).consoleKey().text()).isEqualTo("lunch");
+    }
 }

@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 class SnapshotAssemblerTest {
 
@@ -56,5 +58,41 @@ class SnapshotAssemblerTest {
                     assembler.next(now, ring, views, reports).nodes().get(1).condition().name());
         }
         assertThat(conditions).containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void aRestartIsNewsForHalfAMinuteAfterTheLastHintAndNotAgainForALaterOne() {
+        SnapshotAssembler assembler = new SnapshotAssembler(new CopyPoller(null));
+        Ring ring = new Ring(SampleSnapshots.cluster(3));
+        List<NodeProcessView> views =
+                ring.nodes().stream()
+                        .map(id -> SampleSnapshots.view(id.value(), ProcessState.UP, ""))
+                        .toList();
+        List<Integer> news = new ArrayList<>();
+        for (int second = 0; second < 200; second++) {
+            long now = SampleSnapshots.NOW + 1_000L * second;
+            long started = second < 10 ? 1 : SampleSnapshots.NOW + 10_000;
+            boolean hinted = (second >= 10 && second < 100) || second == 150;
+            Map<String, Object> hints =
+                    Map.of("target", "n2", "count", hinted ? 5 : 0, "oldestAgeMillis", 9_000);
+            Map<NodeId, NodeReport> reports =
+                    Map.of(
+                            new NodeId("n1"),
+                                    SampleReports.with(
+                                            Map.of("hints", Map.of("targets", List.of(hints)))),
+                            new NodeId("n2"),
+                                    SampleReports.with(
+                                            Map.of(
+                                                    "startedMillis",
+                                                    started,
+                                                    "clock",
+                                                    Map.of("wallMillis", now))),
+                            new NodeId("n3"), SampleReports.with(Map.of()));
+            if (assembler.next(now, ring, views, reports).nodes().get(1).hasJustRecovered()) {
+                news.add(second);
+            }
+        }
+
+        assertThat(news).isEqualTo(IntStream.range(10, 130).boxed().toList());
     }
 }

@@ -38,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The pages Live and Keys of a simulated cluster. It asks the nodes one after the other, while they
@@ -108,7 +109,9 @@ final class SimDashboard {
                             texts.get(id + ".word"),
                             texts.get(id + ".detail"),
                             cells,
-                            column.waiting(),
+                            column.hints().stream()
+                                    .map(Object::toString)
+                                    .collect(Collectors.joining(" ")),
                             texts.get(id + ".divergence"),
                             point.lackingUnknown().contains(id)
                                     ? "–"

@@ -38,9 +38,36 @@ class KeyCountsTest {
     void theTotalDoesNotFallWhileNodesGiveKeysToANewOne() {
         KeyTotal total = new KeyTotal();
         total.after(with(0, 1000, 1000, 1000));
-        ClusterSnapshot joined = with(0, 750, 750, 750, 750);
+        ClusterSnapshot joined = with(0, 750, 750, 750, 700);
 
         assertThat(KeyCopiesTable.of(joined, null, total.after(joined)).more())
+                .isEqualTo("At least 1,000 more keys");
+    }
+
+    @Test
+    void aNewDashboardHasTheCurrentTotalOfMoreNodesThanCopies() {
+        ClusterSnapshot atRest = with(0, 36_263, 40_187, 36_426, 37_766);
+        ClusterSnapshot written = with(0, 36_264, 40_187, 36_426, 37_766);
+
+        assertThat(KeyCopiesTable.of(atRest, null, new KeyTotal().after(atRest)).more())
+                .isEqualTo("50,214 more keys");
+        assertThat(KeyCopiesTable.of(written, null, new KeyTotal().after(written)).more())
+                .isEqualTo("At least 50,215 more keys");
+    }
+
+    @Test
+    void copiesThatAreStillToBeHandedOverAreNotCountedAsKeys() {
+        ClusterSnapshot moving =
+                told(
+                        with(0, 1000, 1000, 1000, 750),
+                        "n1",
+                        Map.of(
+                                "store",
+                                Map.of("liveKeys", 1000),
+                                "antiEntropy",
+                                Map.of("strays", 250)));
+
+        assertThat(KeyCopiesTable.of(moving, null, new KeyTotal().after(moving)).more())
                 .isEqualTo("At least 1,000 more keys");
     }
 
@@ -50,7 +77,7 @@ class KeyCountsTest {
         total.after(with(0, 1000, 1000, 1000));
         total.after(with(0, 750, 750, 750, 750));
 
-        assertThat(total.after(with(30, 720, 720, 720, 720))).isBetween(720L, 960L);
+        assertThat(total.after(with(30, 720, 720, 720, 720))).isEqualTo(960);
         assertThat(total.after(with(30, 0, 0, 0, 0))).isZero();
     }
 

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.LocalCopiesReport;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -51,13 +52,30 @@ class LogUsageChartTest {
         assertThat(large.paths()).isEqualTo(small.paths());
         assertThat(small.paths().bars().split("z")).hasSize(20);
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
-        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 replaced.");
-        assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 replaced");
-        assertThat(small.replay()).isEqualTo("40 records since the snapshot.");
-        assertThat(small.start())
-                .isEqualTo(
-                        "At its start it loaded a snapshot of 5 keys and replayed 12 records, in 9"
-                                + " ms.");
+        assertThat(small.figures())
+                .map(Measure::toString)
+                .containsExactly(
+                        "80 records",
+                        "5.0 KiB on disk",
+                        "40 replaced",
+                        "40 since snapshot",
+                        "12 replayed in 9 ms",
+                        "5 from snapshot");
+        assertThat(large.figures())
+                .map(Measure::toString)
+                .startsWith("80,000,000 records", "5.0 GiB on disk", "40,000,000 replaced");
+    }
+
+    @Test
+    void aDeadNodeHasLowerBoundsAndSaysWhatARestartReplays() {
+        NodeSnapshot dead =
+                SampleSnapshots.snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP)
+                        .nodes()
+                        .get(1);
+
+        assertThat(strip(dead, log(80, 256, 0), CLEAN, 256).figures())
+                .map(Measure::toString)
+                .containsExactly("80+ records", "5.0 KiB still on disk", "40+ to replay");
     }
 
     @Test
@@ -68,7 +86,7 @@ class LogUsageChartTest {
     @Test
     void unsyncedRecordsAreMarked() {
         LogUsageChart strip = strip(UP, log(80, 256, 8), CLEAN, 256);
-        assertThat(strip.size()).endsWith("8 not yet synced.");
+        assertThat(strip.figures()).map(Measure::toString).contains("8 unsynced");
         assertThat(strip.paths().unsynced()).isEqualTo("M109.0 24H121.0");
     }
 

@@ -89,6 +89,31 @@ class DashboardBigScreenIT extends DashboardFixture {
     }
 
     @Test
+    void onTheLargeRingTheKeyWalksToItsOwners() {
+        chromium.withMotion();
+        BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1024, 768);
+        screen.put("n1", "walker", "boots");
+        screen.shows(screen.find("#quorum"), "N = 3 copies per key");
+
+        screen.page().keyboard().press("o");
+
+        screen.shows(screen.find("#key-mark .key-name"), "walker");
+        seen(screen.find(".held .copy")).hasText(new String[] {"boots", "boots", "boots"});
+        screen.page()
+                .evaluate(
+                        "new MutationObserver(() => document.body.dataset.moved +="
+                                + " requests.textContent).observe(requests, {childList: true})");
+        screen.find("#ring").click();
+        seen(screen.find("body[data-moved*=walkerwalkerwalker]")).hasCount(1);
+        screen.get("n2", "walker");
+        screen.shows(screen.answer("Get"), "boots");
+        screen.shows(screen.node("n3"), "Kill");
+        assertThat(screen.page().url()).endsWith("/big-screen?show=ring");
+        screen.page().evaluate("document.getAnimations().forEach(each => each.finish())");
+        assertThat(violations(screen.page())).isEmpty();
+    }
+
+    @Test
     void theAddressOfEarlierReleasesLeadsToIt() {
         Page page = chromium.open(cluster.dashboardUrl() + "/?key=bookmarked#hall");
         seen(BigScreenPage.on(page).find(".key-name")).hasText("bookmarked");
@@ -107,5 +132,9 @@ class DashboardBigScreenIT extends DashboardFixture {
 
         screen.find("#heal").click();
         seen(screen.find(".key-name")).hasText("by-form");
+
+        screen.find("#switch-ring").click();
+        screen.page().waitForResponse("**/big-screen?show=ring", screen.find("#heal")::click);
+        seen(screen.find("#key-mark")).hasText("by-form");
     }
 }

@@ -69,11 +69,19 @@ class DashboardGoneIT {
             seen(page.locator("#stream")).hasAttribute("data-state", "live");
             seen(page.locator(".disc")).hasCount(3);
             seen(page.locator("#gone")).isHidden();
+            Page keys = chromium.open(page.url() + "keys");
+            Page screen = chromium.open(page.url() + "big-screen");
             console.kill();
             seen(page.locator("#gone")).containsText("The dashboard does not answer");
             seen(page.locator("#headline")).isHidden();
+            seen(page.locator("main")).hasCSS("filter", "grayscale(1)");
+            seen(keys.locator("#key-list")).hasCSS("filter", "grayscale(1)");
+            seen(screen.locator("main")).hasCSS("filter", "grayscale(1)");
+            keys.close();
+            screen.close();
             console = console(5);
             seen(page.locator(".disc")).hasCount(5);
+            seen(page.locator("main")).hasCSS("filter", "none");
             seen(page.locator("#gone")).isHidden();
         } finally {
             console.terminate();

@@ -11,7 +11,6 @@ import dev.minidynamo.system.support.ReplayReader;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.util.regex.Pattern;
 
 /** Kill and Restart end and start real processes, and the dashboard notices their crashes. */
 class DashboardProcessesIT extends DashboardFixture {
@@ -53,8 +52,8 @@ class DashboardProcessesIT extends DashboardFixture {
 
         page.labelled("Restart n2").click();
         page.isIn("n2", "up");
-        seen(page.find(".hints [data-node=n1]")).hasText(Pattern.compile("keeps none|received"));
-        seen(page.find(".hints [data-node=n2]")).hasText("received 7 since its start");
+        seen(page.find(".hints [data-node=n1]")).containsText("0 kept");
+        seen(page.find(".hints [data-node=n2]")).hasText("0 kept 7 received");
         seen(page.find(".sentence")).containsText("no hints waiting");
         assertThat(cluster.processOf("n2").orElseThrow().pid()).isNotEqualTo(pid);
         assertThat(cluster.get("n2", "missed-6")).isEqualTo("while n2 was dead");

@@ -153,11 +153,7 @@ class DashboardRandomFaultsIT {
             return;
         }
         long records = ask(node, "/debug/persist").at("/start/recovery/records").asLong();
-        assertThat(promised)
-                .as("%s", history)
-                .containsPattern(
-                        "replays (at least )?%d record|Compact (At least )?%d record.*replays the whole log"
-                                .formatted(records, records));
+        assertThat(promised).as("%s", history).contains(" %d+ to replay".formatted(records));
     }
 
     private void control(String action) {

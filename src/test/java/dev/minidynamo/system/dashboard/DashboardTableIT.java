@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
 import dev.minidynamo.store.model.Version;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,7 +66,7 @@ class DashboardTableIT extends DashboardFixture {
         Locator disk = page.find(".disks [data-node=n2]");
         onFirstScreen(copy, "soup");
         post("/control/nodes/n2/snapshot");
-        seen(disk).containsText("0 records since the snapshot.");
+        seen(disk).containsText(" 0 since snapshot");
         cluster.send("PUT", cluster.url("n1") + "/kv/supper?w=3", "toast");
 
         page.labelled("Kill n2").click();
@@ -73,10 +75,8 @@ class DashboardTableIT extends DashboardFixture {
 
         onFirstScreen(copy, "soup old");
         onFirstScreen(page.cell("lunch", "n1"), "fish hint for n2");
-        onFirstScreen(page.find(".hints [data-node=n2]"), "1 waits for it on n1");
-        onFirstScreen(
-                disk,
-                "still on its disk. A restart loads the snapshot and replays at least 1 record.");
+        onFirstScreen(page.find(".hints [data-node=n2]"), "1 to receive");
+        onFirstScreen(disk, "still on disk 1+ to replay");
         onFirstScreen(page.find(".held[data-node=n1] .tag"), "for n2: fish");
         seen(page.find("#headline"))
                 .hasText("n2 is down, but writes go on; n1 keeps 1 hint for n2.");
@@ -95,8 +95,8 @@ class DashboardTableIT extends DashboardFixture {
         page.labelled("Restart n2").click();
 
         onFirstScreen(copy, "fish by a");
-        onFirstScreen(disk.locator(".start"), " and replayed 1 record, in ");
-        onFirstScreen(page.find(".hints [data-node=n2]"), "received 1 since its start");
+        onFirstScreen(disk.locator(".notable").first(), "1 replayed in ");
+        onFirstScreen(page.find(".hints [data-node=n2]"), "0 kept 1 received");
         seen(page.cell("lunch", "n1")).hasText("fish");
         assertThat(debug("n2", "persist").at("/start/recovery/records").asInt()).isOne();
     }
@@ -120,9 +120,9 @@ class DashboardTableIT extends DashboardFixture {
         long keys = debug("n2", "status").at("/store/liveKeys").asLong();
         onFirstScreen(page.find("#copies .others"), keys - 8 + " more keys");
         page.page().setViewportSize(1024, 768);
-        onFirstScreen(page.find(".disks [data-node=n1]"), "still on its disk");
+        onFirstScreen(page.find(".disks [data-node=n1]"), "still on disk");
         page.page().setViewportSize(1366, 680);
-        onFirstScreen(page.find(".disks [data-node=n2] .size"), "records");
+        onFirstScreen(page.find(".disks [data-node=n2] .measures"), "records");
         page.page().setViewportSize(360, 740);
         onFirstScreen(page.card("n3"), "up");
 
@@ -205,19 +205,63 @@ class DashboardTableIT extends DashboardFixture {
     }
 
     @Test
+    void aPressChoosesTheKeyThatWasSeenAndBackReturnsToIt() {
+        cluster.put("n1", "aimed", "at");
+        DashboardPage page = open("", true);
+        Locator link = page.find("#copies [data-lookup=aimed]");
+        link.hover();
+        DashboardPage.hide(
+                page.page(), true); // ends the stream, so that only the test changes rows
+        page.page().mouse().down();
+
+        link.evaluate(
+                """
+                async link => {
+                  Object.assign(link.dataset, { lookup: 'newer', encoded: 'newer' });
+                  (await import('/js/bus.js')).tell('delta', { values: {} });
+                }\
+                """);
+        page.page().mouse().up();
+        DashboardPage.hide(page.page(), false);
+
+        seen(page.find("#console-key")).hasValue("aimed");
+        assertThat(page.page().url()).endsWith("/?key=aimed");
+        cluster.put("n1", "written-later", "so that the ring would follow it");
+        page.find("[data-nav=keys]").click();
+        seen(page.find("#key-list")).isVisible();
+        page.page().goBack();
+        seen(page.cell("written-later", "n1")).isVisible();
+        seen(page.find("#key-mark")).hasText("aimed");
+    }
+
+    @Test
+    void anActionWithoutAResponseSaysSoUntilTheResponseComes() {
+        DashboardPage page = open("", true);
+        List<Route> held = new ArrayList<>();
+        page.page().route("**/control/heal", held::add);
+
+        page.find("#heal").click();
+
+        seen(page.find(".toast.waiting")).containsText("Still waiting for the dashboard");
+        held.getFirst().resume();
+        seen(page.find(".toast:not(.waiting)")).isVisible();
+        seen(page.find(".toast.waiting")).hasCount(0);
+    }
+
+    @Test
     void compactRemovesTheDeadRecords() {
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "first");
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "second");
         DashboardPage page = open("twice", true);
         Locator disk = page.find(".disks [data-node=n3]");
-        seen(disk).not().containsText("none replaced");
+        seen(disk).not().containsText(" 0 replaced");
 
         page.find("#everything").check();
         page.labelled("Compact the log of n3").click();
 
-        seen(disk).containsText("none replaced");
+        seen(disk).containsText(" 0 replaced");
         page.labelled("Snapshot now on n3").click();
-        seen(disk).containsText("0 records since the snapshot.");
+        seen(disk).containsText(" 0 since snapshot");
         assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isZero();
     }
 

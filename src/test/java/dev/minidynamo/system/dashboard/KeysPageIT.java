@@ -307,6 +307,7 @@ class KeysPageIT {
 
         cluster.put("n3", "user/400/profile", "theirs");
         seen(copyOn("n1")).containsText("not what this page shows");
+        seen(page.locator("#key-news")).containsText("n1 and n3 now have theirs");
         editor().fill("{\"mine\": 1}");
         save("This key was written since you opened it.");
         seen(page.locator(".stored .value")).hasText("theirs");
@@ -321,6 +322,11 @@ class KeysPageIT {
         page.getByText("Save anyway").click();
         seen(message().first()).hasText("Saved.");
         change("user/400/profile", "{");
+
+        seen(page.locator("#key-news")).isEmpty();
+        cluster.put("n3", "user/400/profile", "offered");
+        page.locator("#key-news a").click();
+        seen(editor()).hasValue("offered");
 
         page.locator("#delete").click();
         cluster.send(

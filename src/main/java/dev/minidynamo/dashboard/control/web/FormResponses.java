@@ -39,7 +39,7 @@ class FormResponses implements ResponseBodyAdvice<Object> {
 
     /** The addresses that the field {@code from} may have. */
     private static final Pattern ORIGINS =
-            Pattern.compile(BigScreenController.PAGE + "|keys(\\?[\\w%&=.*-]*)?");
+            Pattern.compile(BigScreenController.PAGE + "(\\?show=ring)?|keys(\\?[\\w%&=.*-]*)?");
 
     /** Spring's proxy for the current request. */
     private final HttpServletRequest request;

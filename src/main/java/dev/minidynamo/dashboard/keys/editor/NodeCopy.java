@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param state how its copy compares with the others; see {@link KeyCopyComparison.State}
  * @param note this in words, unless the copy is current and the page shows its value
+ * @param unseen whether the copy is current, and the page shows another value
  * @param writtenMillis the time of the copy's newest write; 0 without a copy
  * @param waiting names the nodes that keep a hint of the key for this one; may be empty
  */
@@ -26,6 +27,7 @@ public record NodeCopy(
         String state,
         List<ValueLabel> values,
         String note,
+        boolean unseen,
         long writtenMillis,
         List<KeptHint> hints,
         String waiting) {
@@ -46,12 +48,18 @@ public record NodeCopy(
                                         .anyMatch(hint -> hint.target().equals(holding.node())))
                         .map(other -> other.node().value())
                         .toList();
+        boolean unseen =
+                holding.state() == KeyCopyComparison.State.CURRENT
+                        && shown != null
+                        && copy != null
+                        && !versions(copy).equals(shown);
         return new NodeCopy(
                 node,
                 key.owners().contains(holding.node()),
                 holding.state().name().toLowerCase(Locale.ROOT),
                 copy == null ? List.of() : labels(copy, shown),
-                note(holding, shown),
+                unseen ? "not what this page shows" : note(holding.state()),
+                unseen,
                 copy == null ? 0 : copy.version().wallMillis(),
                 holding.hints().stream()
                         .map(hint ->
@@ -75,19 +83,14 @@ public record NodeCopy(
                         false));
     }
 
-    private static String note(Holding holding, @Nullable String shown) {
-        CellPreview copy = holding.copy();
-        return switch (holding.state()) {
-            case CURRENT ->
-                    shown == null || copy == null || versions(copy).equals(shown)
-                            ? ""
-                            : "not what this page shows";
+    private static String note(KeyCopyComparison.State state) {
+        return switch (state) {
             case OLD -> "old";
             case CONCURRENT -> "incomplete";
             case MISSING -> "missing";
             case PENDING -> "lacks a write of a moment ago";
             case ABSENT -> "no copy";
-            case UNREADABLE -> "";
+            case CURRENT, UNREADABLE -> "";
             case UNKNOWN -> "not known";
         };
     }

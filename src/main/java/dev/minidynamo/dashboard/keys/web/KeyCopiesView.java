@@ -1,9 +1,11 @@
 package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.editor.NodeCopy;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.NodeHead;
+import dev.minidynamo.dashboard.live.ValueLabel;
 
 import java.util.List;
 
@@ -12,6 +14,14 @@ public record KeyCopiesView(long atMillis, List<Card> cards) {
 
     /** {@code written} is empty if the node has no copy. */
     public record Card(NodeHead head, NodeCopy copy, String written) {}
+
+    /**
+     * A value that has replaced the one on the page.
+     *
+     * @param holders says which nodes have it; empty if there is no such value
+     * @param address opens the key again
+     */
+    public record News(String holders, List<ValueLabel> values, String address) {}
 
     static KeyCopiesView of(List<NodeCopy> copies, ClusterView cluster) {
         long now = System.currentTimeMillis();
@@ -26,6 +36,18 @@ public record KeyCopiesView(long atMillis, List<Card> cards) {
         return copy.writtenMillis() > 0
                 ? "written " + DisplayFormat.ago(copy.writtenMillis(), nowMillis)
                 : "";
+    }
+
+    News news(KeysAddress address) {
+        List<NodeCopy> unseen = cards.stream().map(Card::copy).filter(NodeCopy::unseen).toList();
+        if (unseen.isEmpty()) {
+            return new News("", List.of(), "");
+        }
+        String nodes = DisplayFormat.list(unseen.stream().map(NodeCopy::node).toList());
+        return new News(
+                nodes + (unseen.size() == 1 ? " now has" : " now have"),
+                unseen.getFirst().values(),
+                address.toString());
     }
 
     public String date() {

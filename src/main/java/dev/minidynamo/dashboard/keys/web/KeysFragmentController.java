@@ -37,6 +37,8 @@ class KeysFragmentController {
 
     record ListHead(List<NodeHead> heads, String address, boolean outdated, boolean readOnly) {}
 
+    record NewValue(KeyCopiesView.News news) {}
+
     record Copies(KeyCopiesView copies) {}
 
     private final EventStreamHub hub;
@@ -137,7 +139,13 @@ class KeysFragmentController {
                 return List.of(list);
             }
             KeyCopiesView copies = views.copies(key, seen, moment);
-            return List.of(list, new Fragment("parts/keys", "key-copies", new Copies(copies)));
+            return List.of(
+                    list,
+                    new Fragment("parts/keys", "key-copies", new Copies(copies)),
+                    new Fragment(
+                            "parts/keys",
+                            "key-news",
+                            new NewValue(copies.news(address.open(key)))));
         }
     }
 }

@@ -224,13 +224,17 @@ class KeysPageController {
         }
         EncodedKey key = address.key();
         String seen = stored == null ? null : stored.versions();
+        KeyCopiesView copies = copiesOf(key, seen, moment);
         ModelAndView page =
                 frame.view("keys", moment)
                         .addObject("address", list.address())
                         .addObject("list", list)
                         .addObject("keyParts", key == null ? null : KeyPart.of(key))
                         .addObject("stored", stored)
-                        .addObject("copies", copiesOf(key, seen, moment));
+                        .addObject("copies", copies);
+        if (key != null && copies != null) {
+            page.addObject("news", copies.news(list.address().open(key)));
+        }
         if (address.view() == KeysAddress.View.DELETE_FOLDER && list.listing() != null) {
             try {
                 page.addObject("toDelete", folders.count(address.prefix(), list.listing()));

@@ -19,6 +19,7 @@ import dev.minidynamo.dashboard.live.LinkView;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.NodeFigures;
 import dev.minidynamo.dashboard.live.NodeHead;
+import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
@@ -32,6 +33,7 @@ import org.springframework.stereotype.Component;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The parts of the page Live that change with the cluster, and the record that each one shows. */
 @Component
@@ -51,28 +53,15 @@ class LiveFragments {
 
     record RingHead(RingGeometry ring, boolean readOnly) {}
 
-    record RingNodes(List<NodeHead> heads) {}
-
-    record RingLinks(List<LinkView> links) {}
-
-    record RingDiscs(List<NodeHead> heads, RingGeometry ring) {}
-
-    record KeyOnRing(
-            KeyCopiesTable.RingKey ringKey,
-            List<KeyCopiesTable.Delivery> deliveries,
-            RingGeometry ring) {}
-
-    record Walk(KeyCopiesTable.RingKey ringKey, RingGeometry ring) {}
+    record RingLegend(List<NodeHead> heads) {}
 
     record LookupOffer(KeyCopiesTable.RingKey ringKey) {}
 
     record Copies(KeyCopiesTable.Rows rows, boolean ofScenario) {}
 
-    record TableNote(boolean ofScenario) {}
-
     record Stores(List<HintsAndDiskColumn> columns, RingGeometry ring, boolean readOnly) {}
 
-    record Heads(List<NodeHead> heads, boolean readOnly) {}
+    record Heads(List<NodeHead> heads, boolean ofScenario, boolean readOnly) {}
 
     record Figures(
             List<NodeFigures> figures,
@@ -181,37 +170,44 @@ class LiveFragments {
         List<EventTimeline.Event> lastEvents = moment.events().stream().limit(LAST_EVENTS).toList();
         HealthView health = cluster.health();
         List<NodeHead> heads = cluster.heads();
-        return List.of(
-                new Fragment(
-                        "parts/health",
-                        "health",
-                        new HealthBar(health, moment.traffic(), readOnly)),
-                new Fragment("parts/health", "nodes-file", new Health(health)),
-                new Fragment("parts/health", "sentence", new Health(health)),
-                new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
-                new Fragment("parts/ring", "ring-nodes", new RingNodes(heads)),
-                new Fragment("parts/ring", "ring-links", new RingLinks(cluster.links())),
-                new Fragment("parts/ring", "ring-discs", new RingDiscs(heads, ring)),
-                new Fragment("parts/ring", "ring-legend", new RingNodes(heads)),
-                new Fragment(
-                        "parts/live", "ring-key", new KeyOnRing(ringKey, table.deliveries(), ring)),
-                new Fragment("parts/live", "walk", new Walk(ringKey, ring)),
-                new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
-                new Fragment("parts/live", "copies", new Copies(table.body(), story != null)),
-                new Fragment("parts/live", "table-note", new TableNote(story != null)),
-                LookupPart.at(moment, fields),
-                ScenarioPart.of(panel),
-                new Fragment("parts/live", "stores", new Stores(table.columns(), ring, readOnly)),
-                new Fragment("parts/nodes", "node-heads", new Heads(heads, readOnly)),
-                new Fragment(
-                        "parts/nodes",
-                        "node-figures",
-                        new Figures(cluster.figures(), NodeFigures.Figure.rows(), addresses)),
-                new Fragment("parts/nodes", "node-apis", new Apis(addresses)),
-                new Fragment("parts/links", "links", new Links(cluster.links(), ring, readOnly)),
-                new Fragment("parts/timeline", "last-events", new LastEvents(lastEvents, WORDS)),
-                new Fragment("parts/console", "console-node", new Choices(choices)),
-                new Fragment("parts/console", "console-mode", new Choices(choices)),
-                new Fragment("parts/console", "console-buttons", new Buttons(moment.empty())));
+        List<Fragment> own =
+                List.of(
+                        new Fragment(
+                                "parts/health",
+                                "health",
+                                new HealthBar(health, moment.traffic(), readOnly)),
+                        new Fragment("parts/health", "nodes-file", new Health(health)),
+                        new Fragment("parts/health", "sentence", new Health(health)),
+                        new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
+                        RingFragments.quorum(moment.snapshot().config()),
+                        new Fragment("parts/ring", "ring-legend", new RingLegend(heads)),
+                        new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
+                        new Fragment(
+                                "parts/live", "copies", new Copies(table.body(), story != null)),
+                        LookupPart.at(moment, fields),
+                        ScenarioPart.of(panel),
+                        new Fragment(
+                                "parts/live",
+                                "stores",
+                                new Stores(table.columns(), ring, readOnly)),
+                        new Fragment(
+                                "parts/nodes",
+                                "node-heads",
+                                new Heads(heads, story != null, readOnly)),
+                        new Fragment(
+                                "parts/nodes",
+                                "node-figures",
+                                new Figures(
+                                        cluster.figures(), NodeFigures.Figure.rows(), addresses)),
+                        new Fragment("parts/nodes", "node-apis", new Apis(addresses)),
+                        new Fragment(
+                                "parts/links", "links", new Links(cluster.links(), ring, readOnly)),
+                        new Fragment(
+                                "parts/timeline", "last-events", new LastEvents(lastEvents, WORDS)),
+                        new Fragment("parts/console", "console-node", new Choices(choices)),
+                        new Fragment("parts/console", "console-mode", new Choices(choices)),
+                        new Fragment(
+                                "parts/console", "console-buttons", new Buttons(moment.empty())));
+        return Stream.concat(own.stream(), RingFragments.picture(cluster, table).stream()).toList();
     }
 }

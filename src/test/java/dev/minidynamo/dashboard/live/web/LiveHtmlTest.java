@@ -13,10 +13,14 @@ import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.ClusterView;
+import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
+import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
+import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -28,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** What the page Live says of a sample. */
@@ -51,6 +56,14 @@ class LiveHtmlTest extends AbstractDashboardTest {
         return Jsoup.parse(html, Parser.xmlParser()); // parts of tables stand outside of a table
     }
 
+    /** Renders only the ring, which may have other nodes than the dashboard of this test. */
+    private Document ring(ClusterSnapshot sample) {
+        List<Fragment> picture =
+                RingFragments.picture(
+                        ClusterView.of(sample, Map.of()), KeyCopiesTable.of(sample, null, 0));
+        return Jsoup.parse(String.join("", renderer.render(picture).values()), Parser.xmlParser());
+    }
+
     @Test
     void aDeadNodeHasItsOldCopyItsHintsAndARestartButton() {
         SampleCopies copies =
@@ -67,8 +80,8 @@ class LiveHtmlTest extends AbstractDashboardTest {
         assertThat(page.select("#node-n2 .asof").text()).isEqualTo("as of 14 s ago");
         assertThat(page.select("#copies td").eachText())
                 .startsWith("fish hint for n2", "soup old", "fish");
-        assertThat(page.select(".hints [data-node=n2] .waiting").text())
-                .isEqualTo("1 waits for it on n1");
+        assertThat(page.select(".hints td").eachText())
+                .containsExactly("keeps 1 for n2 oldest 0 s", "1 to receive", "0 kept");
         assertThat(page.select(".shares [data-differs]").eachAttr("data-node"))
                 .containsExactly("n2");
         assertThat(page.select("#node-n2 button:not([disabled])").eachText())
@@ -144,6 +157,78 @@ class LiveHtmlTest extends AbstractDashboardTest {
         assertThat(page.select(".link-list [data-filled]").first().text())
                 .isEqualTo("n1 – n2 cut, ends in 21 s");
         assertThat(page(SampleSnapshots.healthy(3)).select("[data-divided]")).isEmpty();
+    }
+
+    @Test
+    void aSplitIsOneLineOnTheRingInsteadOfItsCutLinks() {
+        ClusterSnapshot four = SampleSnapshots.healthy(4);
+        Document halves = ring(SampleSnapshots.cut(four, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));
+        Document crossed = ring(SampleSnapshots.cut(four, "n1-n2", "n2-n3", "n3-n4", "n1-n4"));
+
+        assertThat(halves.select(".ring-divide path").attr("d"))
+                .as("from between n2 and n3 to between n4 and n1")
+                .isEqualTo("M400 400L609 609M400 400L191 191");
+        assertThat(halves.select(".link:not([data-divided])").eachAttr("data-state"))
+                .containsExactly("ok", "ok");
+        assertThat(crossed.select(".ring-divide, .link[data-divided]"))
+                .as("no line can separate n1 and n3 from n2 and n4")
+                .isEmpty();
+    }
+
+    @Test
+    void theCutBetweenOppositeNodesIsMarkedBesideTheClient() {
+        Document page = ring(SampleSnapshots.cut(SampleSnapshots.healthy(4), "n1-n3"));
+
+        assertThat(page.select(".link[data-state=cut] .cross").attr("transform"))
+                .isEqualTo("translate(463 400)");
+    }
+
+    @Test
+    void anEmptyClusterShowsItsQuorumsAndTheOwnersOfAnExampleKey() {
+        ClusterSnapshot five = SampleSnapshots.healthy(5);
+        List<NodeId> owners = five.ring().owners(Key.utf8("hello"));
+
+        Document page = ring(new SampleCopies().in(five));
+
+        assertThat(page(SampleSnapshots.healthy(3)).select("#quorum").text())
+                .isEqualTo("N = 3 copies per key. A write needs W = 2, a read R = 2.");
+        assertThat(page.select("#key-mark").text()).isEqualTo("example: hello");
+        assertThat(page.select("#walk [data-owner]").eachAttr("data-owner"))
+                .isEqualTo(owners.stream().map(NodeId::value).toList());
+        assertThat(page.select(".held[data-node=" + owners.get(1) + "]").text())
+                .isEqualTo("owner 2");
+        assertThat(page.select(".held .copy")).isEmpty();
+    }
+
+    @Test
+    void hintsThatRepeatAKeyComeWithTheNumberOfKeys() {
+        Map<String, Object> oneHint =
+                Map.of(
+                        "ringFingerprint",
+                        Long.toHexString(SampleSnapshots.healthy(3).ring().fingerprint()),
+                        "hints",
+                        Map.of("targets", List.of(Map.of("target", "n2", "count", 1))));
+        SampleCopies copies =
+                new SampleCopies()
+                        .hint("tea", "mint", MINUTE, "n1", "n2")
+                        .hint("herb", "dill", MINUTE, "n1", "n2")
+                        .hint("tea", "rose", 5_000, "n3", "n2");
+        IntFunction<Document> withHintsOnN1 =
+                count ->
+                        page(
+                                copies.in(
+                                        SampleSnapshots.told(
+                                                SampleSnapshots.hinted(count, UP, DOWN, UP),
+                                                "n3",
+                                                oneHint)));
+
+        Document page = withHintsOnN1.apply(2);
+
+        assertThat(page.select("#headline").text()).endsWith("keep 3 hints for n2 (2 keys).");
+        assertThat(page.select(".hints [data-node=n2]").text()).isEqualTo("3 to receive 2 keys");
+        assertThat(withHintsOnN1.apply(9).select(".hints [data-node=n2]").text())
+                .as("the keys of hints without a row are not known")
+                .isEqualTo("10 to receive");
     }
 
     @Test

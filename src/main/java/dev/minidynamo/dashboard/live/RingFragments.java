@@ -1,0 +1,51 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.live.KeyCopiesTable.Delivery;
+import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
+import dev.minidynamo.store.model.ClusterConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** The fragments that Live and the big screen share: the picture of the ring, and N, R and W. */
+public final class RingFragments {
+
+    public record Quorum(int n, int r, int w) {}
+
+    record QuorumLine(Quorum quorum) {}
+
+    record Arcs(List<NodeHead> heads) {}
+
+    record Lines(List<LinkView> links, @Nullable RingDivide divide) {}
+
+    record Discs(List<NodeHead> heads, RingGeometry ring) {}
+
+    record KeyOnRing(KeyRow drawn, List<Delivery> deliveries, RingGeometry ring) {}
+
+    record Walk(KeyRow drawn, RingGeometry ring) {}
+
+    private RingFragments() {}
+
+    public static Fragment quorum(ClusterConfig config) {
+        return new Fragment(
+                "parts/ring",
+                "quorum",
+                new QuorumLine(new Quorum(config.n(), config.r(), config.w())));
+    }
+
+    /** Returns the parts of the picture, with the key that the table has chosen for it. */
+    public static List<Fragment> picture(ClusterView cluster, KeyCopiesTable table) {
+        RingGeometry ring = cluster.ring();
+        return List.of(
+                new Fragment("parts/ring", "ring-nodes", new Arcs(cluster.heads())),
+                new Fragment(
+                        "parts/ring", "ring-links", new Lines(cluster.links(), cluster.divide())),
+                new Fragment("parts/ring", "ring-discs", new Discs(cluster.heads(), ring)),
+                new Fragment(
+                        "parts/live",
+                        "ring-key",
+                        new KeyOnRing(table.drawn(), table.deliveries(), ring)),
+                new Fragment("parts/live", "walk", new Walk(table.drawn(), ring)));
+    }
+}
