@@ -17,7 +17,9 @@ final class HeapDumpFilter implements EndpointFilter<ExposableWebEndpoint> {
     private static final EndpointId HEAP_DUMP = EndpointId.of("heapdump");
 
     private static final PropertyGroup PRIVATE_KEYS =
-            PropertyGroup.startingWith("spring.ssl", "server.ssl", "management.server.ssl");
+            PropertyGroup.startingWith("spring.ssl", "server.ssl", "management.server.ssl")
+                    .except("server.ssl.enabled")
+                    .except("management.server.ssl.enabled");
 
     private final boolean holdsSecrets;
 

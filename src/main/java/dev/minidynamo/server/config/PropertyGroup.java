@@ -34,8 +34,10 @@ public final class PropertyGroup {
         return name.replaceAll("[-_.\\[]", "").toLowerCase(Locale.ROOT);
     }
 
-    public PropertyGroup except(String beginning) {
-        return new PropertyGroup(contains.and(startingWith(beginning).contains.negate()));
+    /** Returns this group without one property. Longer names that begin with its name stay. */
+    public PropertyGroup except(String property) {
+        String excluded = normalise(property);
+        return new PropertyGroup(contains.and(name -> !normalise(name).equals(excluded)));
     }
 
     /** Returns the properties that the user has set, as the user has spelled them. */

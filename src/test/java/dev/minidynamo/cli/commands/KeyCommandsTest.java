@@ -154,6 +154,14 @@ class KeyCommandsTest extends CommandLineFixture {
     }
 
     @Test
+    void aLongerKeyWithABackslashDoesNotChangeTheMeaningOfABound() throws IOException {
+        store("a%091", "a%092", "a%5Cx092z");
+
+        assertThat(printedBy("list", "--start=a\\x092", "--limit=1").lines())
+                .containsExactly("a\\x092");
+    }
+
+    @Test
     void equalBoundsGiveAnEmptyListAndTheReason() throws IOException {
         store("a");
 

@@ -25,6 +25,7 @@ class IgnoredPropertiesTest {
         "id, server.jetty.accesslog.enabled, false",
         "tls, server.ssl.client-auth, true",
         "tls, server.ssl.enabled, false",
+        "tls, server.ssl.enabled-protocols, true",
         "zone, server.ssl.client-auth, false",
         "zone, server.jetty.threads.max, false",
         "zone, spring.main.lazy-initialization, true",

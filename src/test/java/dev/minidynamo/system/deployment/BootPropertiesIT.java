@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.state.RingFile;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealFolder;
@@ -170,6 +176,23 @@ class BootPropertiesIT {
         start(1, arguments);
 
         awaitLine(line);
+    }
+
+    @Test
+    void aNodeIsNotAloneIfAnotherHasJoinedItsRing() throws IOException {
+        List<Member> members =
+                List.of(
+                        new Member(new NodeId("n1"), "127.0.0.1:" + nodePort, "", null),
+                        new Member(new NodeId("n2"), "127.0.0.1:" + ports.get(3), "", null));
+        ClusterConfig grown = new ClusterConfig("default", members, 8, 1, 1, 1);
+        try (FileDisk disk = FileDisk.open(folder.path().resolve("data"))) {
+            new RingFile(disk).write(new Membership(1, grown, null, /* ofFiles= */ false));
+        }
+
+        start(1, "--id=n1 KEY_STORE");
+
+        awaitLine("replace server.ssl by the setting tls");
+        assertThat(program.exitStatus()).isEqualTo(2);
     }
 
     @Test
