@@ -6,6 +6,8 @@ import dev.minidynamo.server.config.OperatingSystem;
 import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ThreadPoolBudget;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootExceptionReporter;
 import org.springframework.boot.context.config.ConfigDataNotFoundException;
@@ -177,6 +179,11 @@ public final class CommandErrorPrinter
                     "a port cannot be opened (%s); check management.server.address and management.server.port."
                             .formatted(e.getMessage()));
         }
+        if (isRefusedThreadPool(reason)) {
+            return new CommandException(
+                    "the web server cannot start (%s); correct server.jetty.threads.max or .min."
+                            .formatted(reason.getMessage()));
+        }
         String sentence =
                 switch (reason) {
                     case ForeignDirectoryException e -> e.getMessage();
@@ -209,6 +216,14 @@ public final class CommandErrorPrinter
                     default -> null;
                 };
         return sentence == null ? null : new CommandException(sentence);
+    }
+
+    /** Whether Jetty has refused the size of its thread pool. It has no exception type for this. */
+    private static boolean isRefusedThreadPool(Throwable reason) {
+        StackTraceElement[] calls = reason.getStackTrace();
+        return calls.length > 0
+                && Stream.of(QueuedThreadPool.class, ThreadPoolBudget.class)
+                        .anyMatch(type -> type.getName().equals(calls[0].getClassName()));
     }
 
     static String invalidPath(InvalidPathException e, OperatingSystem system) {

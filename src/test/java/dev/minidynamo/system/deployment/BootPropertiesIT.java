@@ -153,6 +153,8 @@ class BootPropertiesIT {
                     1 | agent --node=n1 KEY_STORE | replace server.ssl by the setting tls
                     1 | simulate LISTEN --server.ssl.enabled=true | server.ssl or management.server.ssl cannot be used
                     1 | simulate LISTEN --management.server.address=127.0.0.1 | needs a separate port
+                    1 | simulate LISTEN --server.jetty.threads.max=2 | correct server.jetty.threads.max
+                    1 | simulate LISTEN --server.jetty.threads.max=2 --server.jetty.threads.min=1 | correct server.jetty.threads.max
                     1 | --id=n1 --spring.main.web-application-type=none | would switch off the web server
                     1 | --id=n1 --spring.config.location=file:missing.yaml | missing.yaml
                     """)
