@@ -43,7 +43,13 @@ final class IndexSnapshotWriter {
     private final String path;
     private final List<Consumer<String>> waiting = new ArrayList<>();
     private boolean running;
+
+    /** Whether {@link #markDue} was called since the current or last snapshot began. */
     private boolean markedDue;
+
+    /** Whether the current snapshot was asked for by {@link #markDue}. */
+    private boolean servesMark;
+
     private LogPosition mark = LogPosition.START;
     private int leaf;
     private int blocks;
@@ -127,6 +133,9 @@ final class IndexSnapshotWriter {
             return;
         }
         running = true;
+        // A later mark needs another snapshot, because its bucket may have been copied already.
+        servesMark = markedDue;
+        markedDue = false;
         // An entry stays in the index, and so in the snapshot, until its removal is synced. So the
         // replay must begin before all removals that are not synced yet.
         mark = log.durable();
@@ -216,7 +225,6 @@ final class IndexSnapshotWriter {
     }
 
     private void finish() {
-        markedDue = false;
         lastMark = mark;
         lastBytes = bytes;
         lastAtMillis = environment.clock().wallMillis();
@@ -226,6 +234,7 @@ final class IndexSnapshotWriter {
     }
 
     private void abandon(IOException failure) {
+        markedDue |= servesMark;
         lastError = String.valueOf(failure.getMessage());
         worker.submit(
                 () -> {

@@ -2,6 +2,8 @@ package dev.minidynamo.store.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.storage.wal.LogPosition;
+
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,52 @@ class FullDiskRemovalTest {
         fixture.loop.runFor(5_000);
         fixture.losePower();
         assertThat(fixture.open().read("k0")).isEqualTo("missing");
+    }
+
+    @Test
+    void aRemovalDuringASnapshotGetsAnotherSnapshot() {
+        IndexSnapshotWriter writer = snapshotWriter();
+        writer.run(_ -> {});
+        writer.markDue();
+        awaitEnd(writer);
+
+        assertThat(takesSnapshot(writer)).isTrue();
+        assertThat(takesSnapshot(writer)).isFalse();
+    }
+
+    @Test
+    void aFailedSnapshotOfARemovalIsRepeated() {
+        IndexSnapshotWriter writer = snapshotWriter();
+        writer.markDue();
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        assertThat(takesSnapshot(writer)).isTrue();
+        assertThat(writer.status().lastError()).isNotEmpty();
+
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+
+        assertThat(takesSnapshot(writer)).isTrue();
+    }
+
+    private IndexSnapshotWriter snapshotWriter() {
+        openWithReserve(24 << 10);
+        fixture.fill(KEYS, 1);
+        return new IndexSnapshotWriter(
+                fixture.store().cells().log(),
+                fixture.index(),
+                fixture.ports(),
+                fixture.options,
+                LogPosition.START);
+    }
+
+    private boolean takesSnapshot(IndexSnapshotWriter writer) {
+        writer.runIfNeeded();
+        boolean started = writer.status().running();
+        awaitEnd(writer);
+        return started;
+    }
+
+    private void awaitEnd(IndexSnapshotWriter writer) {
+        fixture.loop.runUntil(() -> !writer.status().running(), StoreFixture.MINUTE);
     }
 
     private void removeTheTombstone() {
