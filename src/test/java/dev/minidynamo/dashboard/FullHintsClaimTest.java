@@ -116,7 +116,7 @@ class FullHintsClaimTest {
         json.set(
                 "pendingPartitions",
                 JsonMapping.MAPPER.valueToTree(
-                        NodeReport.ranges(node.catchUp().partitionsToCompare())));
+                        NodeReport.ranges(node.catchUp().pendingPartitionSet())));
         json.put("mode", "sloppy");
         return JsonMapping.MAPPER.treeToValue(json, NodeReport.class);
     }

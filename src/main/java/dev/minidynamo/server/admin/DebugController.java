@@ -99,7 +99,7 @@ final class DebugController {
                         status.events(),
                         LinkFaultController.inForce(linkFaults),
                         NodeReport.ranges(
-                                loopCaller.call(() -> node.catchUp().partitionsToCompare())),
+                                loopCaller.call(() -> node.catchUp().pendingPartitionSet())),
                         options.defaultMode().name().toLowerCase(Locale.ROOT),
                         new NodeReport.DiskSpace(folder.getUsableSpace(), folder.getTotalSpace())));
     }

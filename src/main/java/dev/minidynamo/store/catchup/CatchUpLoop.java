@@ -199,8 +199,9 @@ final class CatchUpLoop {
     // ---- work
 
     /**
-     * Drops the values that may have been deleted. Before that, the folder must say that it lacks
-     * data. A node outside the ring keeps its data.
+     * Drops the values that may have been deleted. First records in the clock file that the node
+     * has not caught up, so that it still fetches the dropped values after a crash. A node outside
+     * the ring keeps its data.
      */
     private void dropOutdatedValues() {
         if (activity == Activity.IDLE && ring.contains(self)) {

@@ -11,19 +11,22 @@ import java.util.List;
  */
 final class CatchUpRule {
 
-    /** What follows from a comparison. */
+    /**
+     * What follows from a comparison. The first two become the {@link PartitionState.Event} of the
+     * same name.
+     */
     enum Verdict {
         /** N-W+1 owners may answer, so this node now has every acknowledged write. */
-        HAS_ALL_WRITES,
+        COMPARED_WITH_ENOUGH,
         /** Fewer may answer, but this node has all that it can get from the owners. */
-        HAS_WHAT_OWNERS_HAVE,
+        COMPARED_WITH_FEW,
         /** Too few of the asked owners may answer, so the others have to be asked too. */
         ASK_ALL,
         /** The round with an owner ended early. */
         REPEAT;
 
         boolean isCaughtUp() {
-            return this == HAS_ALL_WRITES || this == HAS_WHAT_OWNERS_HAVE;
+            return this == COMPARED_WITH_ENOUGH || this == COMPARED_WITH_FEW;
         }
     }
 
@@ -32,14 +35,14 @@ final class CatchUpRule {
     /**
      * @param owners the result for each of the other owners
      * @param needed N-W+1
-     * @param mayDoWithout see {@link SyncSourceSelector#mayDoWithout}
+     * @param maySkipOwners see {@link SyncSourceSelector#maySkipOwners}
      */
-    static Verdict decide(List<PeerResult> owners, int needed, boolean mayDoWithout) {
+    static Verdict decide(List<PeerResult> owners, int needed, boolean maySkipOwners) {
         if (Collections.frequency(owners, PeerResult.ANSWERS) >= needed) {
-            return Verdict.HAS_ALL_WRITES;
+            return Verdict.COMPARED_WITH_ENOUGH;
         }
-        if (mayDoWithout || owners.stream().allMatch(PeerResult::isCompared)) {
-            return Verdict.HAS_WHAT_OWNERS_HAVE;
+        if (maySkipOwners || owners.stream().allMatch(PeerResult::isCompared)) {
+            return Verdict.COMPARED_WITH_FEW;
         }
         return owners.contains(PeerResult.UNFINISHED) ? Verdict.REPEAT : Verdict.ASK_ALL;
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Finds out from the peers whether this node has started from an old copy of its folder.
+ * Finds out from the peers whether this node has started from a backup or a snapshot of its folder.
  *
  * <p>A snapshot of a disk looks like the folder after a crash. But the peers remember how much data
  * the node had, because each of its messages said so, and they return that figure with their

@@ -19,19 +19,20 @@ import java.util.function.Predicate;
 /**
  * Keeps a data folder of another history from erasing the data of the cluster (P1).
  *
- * <p>A node doubts a member that reports a removal of tombstones without its consent, until it has
- * enough {@link RemovalEvidence}. The other way round, a node ends if most members doubt it.
- * Otherwise it would serve its own data, and empty nodes would take its side.
+ * <p>Every member records its consent before tombstones are removed. If a member reports a removal
+ * to which this node has not consented, the node doubts that member until it has enough {@link
+ * RemovalEvidence}. The other way round, a node shuts down if most members doubt it. Otherwise it
+ * would serve its own data, and empty nodes would take its side.
  */
 public final class FolderHistoryCheck {
 
-    /** The beginning of the reason with which a refused node ends. */
+    /** The beginning of the reason with which a refused node shuts down. */
     public static final String REFUSED = "The data folder of this node is refused by ";
 
     /** How often a node asks the members that lack one of its removals whether they doubt it. */
     private static final long ASK_MILLIS = 1_000;
 
-    /** Lets the members hear each other, so that only a doubt that lasts ends a node. */
+    /** Lets the members hear each other, so that only a lasting doubt shuts a node down. */
     private static final long END_AFTER_MILLIS = 5_000;
 
     /** A request without an effect. Only a node that doubts the sender refuses it. */

@@ -7,30 +7,42 @@ import dev.minidynamo.store.replica.ReadEligibility;
  * diagram, and {@link NodeStateTracker} holds the current state.
  */
 enum NodeState {
-    /** The folder looks current, but may be an old copy. The node asks its peers. */
+    /** The folder looks current, but may be a backup or a snapshot. The node asks its peers. */
     UNCHECKED(ReadEligibility.UNCHECKED),
-    /** The node still asks its peers, because too few have answered. It answers sloppy reads. */
+    /** The node still asks its peers, because too few have answered. It may answer sloppy reads. */
     CUT_OFF(ReadEligibility.CUT_OFF),
     /** The node began with an empty folder, and has to catch up. */
     BLANK(ReadEligibility.BLANK),
-    /** The node has lost records whose keys it does not know, and has to catch up. */
+    /** The log is damaged, and the node cannot tell which keys are affected. It catches up. */
     DAMAGED(ReadEligibility.DAMAGED),
-    /** The folder is old, so it may lack writes and hold deleted values. The node catches up. */
+    /**
+     * The folder is outdated, after a long absence or a restore. It may lack writes and hold
+     * deleted values, so the node catches up.
+     */
     AWAY(ReadEligibility.AWAY),
     /** The node trusts its folder. Each {@link PartitionState} decides about reads. */
     CAUGHT_UP(ReadEligibility.YES);
 
     /** What can change the state of a running node. */
     enum Event {
-        /** A peer has seen this node with more data, or has answered a node that is a backup. */
+        /**
+         * A peer has seen this node with more data. A folder that is known to be a backup gets this
+         * event as soon as any peer answers.
+         */
         FOLDER_IS_OLD,
         /** Enough peers have answered, and none has seen this node with more data. */
         FOLDER_IS_CURRENT,
         /** Three seconds after the start, the node still waits for the answers of peers. */
         PEERS_ARE_SILENT,
-        /** The node believes that tombstones were removed without the consent of its folder. */
+        /**
+         * The cluster has removed tombstones. Every member records its consent before a removal,
+         * and this folder has no such record, so it is older and may hold deleted values.
+         */
         MISSED_A_REMOVAL,
-        /** The node has compared all its partitions, and has recorded that on disk. */
+        /**
+         * The node has compared all partitions for which it has space, and has recorded that on
+         * disk.
+         */
         COMPARED_ALL
     }
 
@@ -40,7 +52,7 @@ enum NodeState {
      * @param blank whether the folder was created without data
      * @param synchronised whether the node had caught up when it last wrote its clock file; false
      *     if that file is missing
-     * @param damaged whether records of unknown keys are lost
+     * @param damaged whether the log has damage that may affect any key
      * @param awayTooLong whether the node was down for longer than the grace period
      */
     record Folder(boolean blank, boolean synchronised, boolean damaged, boolean awayTooLong) {}

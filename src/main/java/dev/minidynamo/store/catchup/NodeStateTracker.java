@@ -61,7 +61,10 @@ final class NodeStateTracker {
         return state == NodeState.CAUGHT_UP;
     }
 
-    /** Whether this folder is known to be old, without the word of any horizon. */
+    /**
+     * Whether this folder is known to be old, even if no member's report of a removal is believed.
+     * It is a backup, has lost its horizon file, or has less data than a peer has seen.
+     */
     boolean hasGoneBack() {
         return store.horizon().own().isLost() || (!isCaughtUp() && folderAge.hasPeerSeenMore());
     }
@@ -75,8 +78,9 @@ final class NodeStateTracker {
 
     /**
      * Records on disk that this node has to catch up, if that is known at its start, and then runs
-     * {@code durable}. A backup does so before it has met a peer, because its next start finds a
-     * {@code node.json}.
+     * {@code durable}. A node that starts from a backup records this even before it has met a peer.
+     * A backup is recognised by its missing {@code node.json}, and this start creates that file, so
+     * the next start could no longer tell.
      */
     void start(Runnable durable) {
         if (state == NodeState.AWAY

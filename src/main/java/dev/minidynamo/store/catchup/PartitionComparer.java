@@ -112,8 +112,8 @@ final class PartitionComparer {
     private boolean wouldSuffice(List<NodeId> others, List<NodeId> asked) {
         List<PeerResult> expected =
                 others.stream().map(owner -> sources.expectedResult(owner, asked)).toList();
-        boolean mayDoWithout = sources.mayDoWithout(others, asked::contains);
-        return CatchUpRule.decide(expected, sources.needed(), mayDoWithout).isCaughtUp();
+        boolean maySkipOwners = sources.maySkipOwners(others, asked::contains);
+        return CatchUpRule.decide(expected, sources.needed(), maySkipOwners).isCaughtUp();
     }
 
     private Outcome conclude(BitSet compared) {
@@ -141,15 +141,17 @@ final class PartitionComparer {
         int partition = group.nextSetBit(0);
         List<NodeId> others = sources.otherOwners(partition);
         Function<NodeId, PeerResult> result = owner -> comparison.result(partition, owner);
-        boolean lackedNothing =
+        // Owners may be skipped only if this node counts as one of the W that are blank or behind.
+        // A node with data does not count in a partition that it has never had.
+        boolean countsAsOwner =
                 node.state() == NodeState.BLANK || !partitions.stateOf(partition).isNew();
-        boolean mayDoWithout =
-                lackedNothing
-                        && sources.mayDoWithout(others, owner -> result.apply(owner).isCompared());
+        boolean maySkipOwners =
+                countsAsOwner
+                        && sources.maySkipOwners(others, owner -> result.apply(owner).isCompared());
         List<PeerResult> results = others.stream().map(result).toList();
-        switch (CatchUpRule.decide(results, sources.needed(), mayDoWithout)) {
-            case HAS_ALL_WRITES -> partitions.comparedWithEnough(group);
-            case HAS_WHAT_OWNERS_HAVE -> partitions.comparedWithFew(group);
+        switch (CatchUpRule.decide(results, sources.needed(), maySkipOwners)) {
+            case COMPARED_WITH_ENOUGH -> partitions.comparedWithEnough(group);
+            case COMPARED_WITH_FEW -> partitions.comparedWithFew(group);
             case ASK_ALL -> askAll.or(group);
             case REPEAT -> askAll.andNot(group);
         }

@@ -12,14 +12,14 @@ import dev.minidynamo.store.replica.ReadEligibility;
 record PartitionState(Phase phase, boolean isNew) {
 
     static final PartitionState NOT_OWNED = new PartitionState(Phase.NOT_OWNED, false);
-    static final PartitionState COMPLETE = new PartitionState(Phase.READY, false);
+    static final PartitionState READY = new PartitionState(Phase.READY, false);
 
     enum Phase {
-        /** The node is no owner. {@link OwnershipHandoff} hands over the copies that it has. */
+        /** The node is no owner. {@link OwnershipHandoff} hands over the keys that it still has. */
         NOT_OWNED,
         /** Nothing is left to do. */
         READY,
-        /** The ring has changed, and the node needs the copies of the earlier owners. */
+        /** The ring has changed, and the node has to copy from the earlier owners. */
         TO_COPY,
         /** The node may have lost writes, and has to compare itself with the other owners. */
         TO_COMPARE,
@@ -35,11 +35,11 @@ record PartitionState(Phase phase, boolean isNew) {
         GIVEN_UP,
         /** A record is damaged, or the node cannot trust its folder as a whole. */
         DATA_LOST,
-        /** The node has too few copies of the earlier owners; see {@link PartitionCopyProgress}. */
+        /** The node has copied from too few earlier owners; see {@link PartitionCopyProgress}. */
         COPY_NEEDED,
         /** The earlier rings require no copy, usually because the node was an owner on them. */
         COPY_NOT_NEEDED,
-        /** The node has the copies of enough earlier owners, or the ring change has ended. */
+        /** The node has copied from enough earlier owners, or the ring change has ended. */
         COPIED,
         /** The node was compared with N-W+1 owners that may answer, so it has every write. */
         COMPARED_WITH_ENOUGH,
@@ -63,20 +63,20 @@ record PartitionState(Phase phase, boolean isNew) {
                     };
             case TO_COPY ->
                     switch (event) {
-                        case COPIED -> COMPLETE;
+                        case COPIED -> READY;
                         case COPY_NOT_NEEDED -> in(Phase.READY);
                         case DATA_LOST -> in(Phase.TO_COMPARE_AND_COPY);
                         default -> this;
                     };
             case TO_COMPARE ->
                     switch (event) {
-                        case COMPARED_WITH_ENOUGH, COMPARED_WITH_FEW -> COMPLETE;
+                        case COMPARED_WITH_ENOUGH, COMPARED_WITH_FEW -> READY;
                         case COPY_NEEDED -> in(Phase.TO_COMPARE_AND_COPY);
                         default -> this;
                     };
             case TO_COMPARE_AND_COPY ->
                     switch (event) {
-                        case COMPARED_WITH_ENOUGH -> COMPLETE;
+                        case COMPARED_WITH_ENOUGH -> READY;
                         case COMPARED_WITH_FEW -> in(Phase.TO_COPY);
                         case COPIED, COPY_NOT_NEEDED -> in(Phase.TO_COMPARE);
                         default -> this;

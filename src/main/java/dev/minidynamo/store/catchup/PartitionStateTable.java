@@ -20,7 +20,7 @@ final class PartitionStateTable {
     /** Creates a table in which the given partitions are complete, and no others are owned. */
     PartitionStateTable(BitSet complete) {
         BitSet all = PartitionSets.range(0, Ring.PARTITIONS);
-        add(PartitionState.COMPLETE, complete);
+        add(PartitionState.READY, complete);
         add(PartitionState.NOT_OWNED, PartitionSets.without(all, complete));
     }
 

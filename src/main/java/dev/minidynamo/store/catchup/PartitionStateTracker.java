@@ -70,7 +70,7 @@ final class PartitionStateTracker {
         return states.where(PartitionState::mustCopy);
     }
 
-    /** Returns the partitions that wait for nothing but the copies of their earlier owners. */
+    /** Returns the partitions that only have to be copied from their earlier owners. */
     BitSet onlyToCopy() {
         return states.where(state -> state.phase() == Phase.TO_COPY);
     }

@@ -120,7 +120,7 @@ final class SyncSourceSelector {
      *
      * @param compared whether this node has been, or will be, compared with an owner
      */
-    boolean mayDoWithout(List<NodeId> others, Predicate<NodeId> compared) {
+    boolean maySkipOwners(List<NodeId> others, Predicate<NodeId> compared) {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
         return switch (node.state()) {
             case BLANK -> areOwnersBlankToo(others, up, compared);

@@ -35,7 +35,7 @@ public final class SampleReports {
         json.set(
                 "pendingPartitions",
                 JsonMapping.MAPPER.valueToTree(
-                        NodeReport.ranges(node.catchUp().partitionsToCompare())));
+                        NodeReport.ranges(node.catchUp().pendingPartitionSet())));
         json.putObject("links");
         json.put("mode", mode.name().toLowerCase(Locale.ROOT));
         return JsonMapping.MAPPER.treeToValue(json, NodeReport.class);

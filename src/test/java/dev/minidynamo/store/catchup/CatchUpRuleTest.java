@@ -17,31 +17,31 @@ class CatchUpRuleTest {
     @CsvSource(
             textBlock =
                     """
-                    # the other owners,                   N-W+1, may do without, verdict
-                    ANSWERS ANSWERS,                      2, false, HAS_ALL_WRITES
-                    ANSWERS ANSWERS,                      2, true,  HAS_ALL_WRITES
-                    ANSWERS UNFINISHED,                   1, false, HAS_ALL_WRITES
-                    ANSWERS ANSWERS ANSWERS NOT_ASKED,    3, false, HAS_ALL_WRITES
-                    ANSWERS ANSWERS,                      3, false, HAS_WHAT_OWNERS_HAVE
-                    ANSWERS BEHIND,                       2, false, HAS_WHAT_OWNERS_HAVE
-                    BEHIND BEHIND,                        2, false, HAS_WHAT_OWNERS_HAVE
-                    BEHIND NOT_ASKED,                     2, true,  HAS_WHAT_OWNERS_HAVE
-                    BEHIND UNFINISHED,                    2, true,  HAS_WHAT_OWNERS_HAVE
+                    # the other owners,                   N-W+1, may skip owners, verdict
+                    ANSWERS ANSWERS,                      2, false, COMPARED_WITH_ENOUGH
+                    ANSWERS ANSWERS,                      2, true,  COMPARED_WITH_ENOUGH
+                    ANSWERS UNFINISHED,                   1, false, COMPARED_WITH_ENOUGH
+                    ANSWERS ANSWERS ANSWERS NOT_ASKED,    3, false, COMPARED_WITH_ENOUGH
+                    ANSWERS ANSWERS,                      3, false, COMPARED_WITH_FEW
+                    ANSWERS BEHIND,                       2, false, COMPARED_WITH_FEW
+                    BEHIND BEHIND,                        2, false, COMPARED_WITH_FEW
+                    BEHIND NOT_ASKED,                     2, true,  COMPARED_WITH_FEW
+                    BEHIND UNFINISHED,                    2, true,  COMPARED_WITH_FEW
                     ANSWERS NOT_ASKED,                    2, false, ASK_ALL
                     ANSWERS ANSWERS BEHIND NOT_ASKED,     3, false, ASK_ALL
                     ANSWERS UNFINISHED,                   2, false, REPEAT
                     ANSWERS ANSWERS UNFINISHED NOT_ASKED, 3, false, REPEAT
                     """)
-    void decides(String owners, int needed, boolean mayDoWithout, Verdict verdict) {
+    void decides(String owners, int needed, boolean maySkipOwners, Verdict verdict) {
         List<PeerResult> results = Stream.of(owners.split(" ")).map(PeerResult::valueOf).toList();
 
-        assertThat(CatchUpRule.decide(results, needed, mayDoWithout)).isEqualTo(verdict);
+        assertThat(CatchUpRule.decide(results, needed, maySkipOwners)).isEqualTo(verdict);
     }
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void anOnlyOwnerWaitsForNobody(boolean mayDoWithout) {
-        assertThat(CatchUpRule.decide(List.of(), 1, mayDoWithout))
-                .isEqualTo(Verdict.HAS_WHAT_OWNERS_HAVE);
+    void anOnlyOwnerWaitsForNobody(boolean maySkipOwners) {
+        assertThat(CatchUpRule.decide(List.of(), 1, maySkipOwners))
+                .isEqualTo(Verdict.COMPARED_WITH_FEW);
     }
 }

@@ -65,7 +65,7 @@ class PartitionStateTest {
 
         table.apply(Event.DATA_LOST, PartitionSets.range(3, 5));
 
-        assertThat(table.stateOf(2)).isEqualTo(PartitionState.COMPLETE);
+        assertThat(table.stateOf(2)).isEqualTo(PartitionState.READY);
         assertThat(table.stateOf(3)).isEqualTo(new PartitionState(Phase.TO_COMPARE, false));
         assertThat(table.stateOf(4)).isEqualTo(new PartitionState(Phase.TO_COMPARE_AND_COPY, true));
         assertThat(table.stateOf(5)).isEqualTo(new PartitionState(Phase.TO_COPY, true));

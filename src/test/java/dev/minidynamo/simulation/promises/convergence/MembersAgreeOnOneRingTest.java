@@ -69,7 +69,7 @@ class MembersAgreeOnOneRingTest {
         story.loseDisk(N2);
         story.waitFor(seconds(20));
         Node filled = story.node(N2);
-        BitSet pending = filled.catchUp().partitionsToCompare();
+        BitSet pending = filled.catchUp().pendingPartitionSet();
         assertThat(pending.stream())
                 .isNotEmpty()
                 .allMatch(p -> filled.ring().preferenceList(p).isOwner(dead));

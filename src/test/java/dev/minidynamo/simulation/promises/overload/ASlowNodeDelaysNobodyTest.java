@@ -70,7 +70,7 @@ class ASlowNodeDelaysNobodyTest {
         story.changeRing(N2, joining(N4));
         story.waitFor(seconds(10));
         assertThat(slowReads(story, read)).as("of 60 reads, ten seconds into the join").isZero();
-        assertThat(story.node(N4).catchUp().partitionsToCompare().cardinality())
+        assertThat(story.node(N4).catchUp().pendingPartitionSet().cardinality())
                 .as("partitions left to copy")
                 .isZero();
     }
