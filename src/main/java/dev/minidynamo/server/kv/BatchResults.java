@@ -86,7 +86,7 @@ final class BatchResults implements BatchListener {
                 new Line(
                         written ? 204 : status,
                         RequestOutcome.of(outcome),
-                        written ? null : KeyResponses.whyFailed(outcome),
+                        written ? null : FailureDetails.of(outcome),
                         outcome instanceof WriteOutcome.Written(Version version, _)
                                 ? version
                                 : null,
@@ -116,7 +116,7 @@ final class BatchResults implements BatchListener {
                         KeyResponses.status(outcome),
                         RequestOutcome.of(outcome),
                         outcome instanceof ReadOutcome.Unavailable failed
-                                ? KeyResponses.whyFailed(failed)
+                                ? FailureDetails.of(failed)
                                 : null,
                         values.size() == 1 ? values.getFirst().version() : null,
                         held == null ? null : contextCodec.get().ofRead(keyOf(index), held),
@@ -125,13 +125,7 @@ final class BatchResults implements BatchListener {
 
     @Override
     public void onSkipped(int index, Skip reason) {
-        String why =
-                switch (reason) {
-                    case EARLIER_LINE_FAILED -> "an earlier line of this key has failed";
-                    case OUT_OF_TIME -> "the batch has run out of time";
-                    case DEADLINE_PASSED -> "the deadline of the batch has passed";
-                    case ANSWER_FULL -> "the values of other lines fill the answer";
-                };
+        String why = FailureDetails.of(reason);
         record(index, new Line(503, RequestOutcome.NOT_ATTEMPTED, why, null, null, List.of()));
     }
 
@@ -174,7 +168,7 @@ final class BatchResults implements BatchListener {
                                     results, null, anyComplete ? List.copyOf(unheard) : null));
         }
         String detail =
-                "%d of %d lines have failed or were not attempted; the first is result %d: %s"
+                "%d of %d lines have failed or were not attempted, as \"results\" shows; the first is result %d: %s"
                         .formatted(
                                 failed.length,
                                 lines.length,

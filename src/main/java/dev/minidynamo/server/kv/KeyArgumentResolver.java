@@ -47,7 +47,9 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
         }
         if (!ringView.isAccepted()) {
             throw ProblemException.rejected(
-                    ringView.self() + " is not a member of the ring, so it serves no keys",
+                    ringView.self()
+                            + " is not a member of the ring, so it serves no keys; send the request"
+                            + " to a member, or add this node with \"mini-dynamo nodes add\"",
                     ringView.config().w());
         }
         if (raw) {

@@ -67,7 +67,7 @@ record ListKeysRequest(
         KeyRange fromStart = KeyRange.ofPrefix(prefix).from(bound(query, "start"));
         KeyRange range = end.length == 0 ? fromStart : fromStart.before(end);
         boolean reverse = query.flag("reverse", false);
-        int limit = (int) query.number("limit", 1, KeyLimits.MAX_PAGE_KEYS, DEFAULT_LIMIT);
+        int limit = (int) query.number("limit", "keys", 1, KeyLimits.MAX_PAGE_KEYS, DEFAULT_LIMIT);
         QuorumMode mode = query.mode(options.defaultMode());
         return new ListKeysRequest(
                 new ListKeys(range, reverse, limit)

@@ -59,7 +59,7 @@ public final class QueryParameters {
 
         if (parameters.put(name, UriKeyParser.decode(parts.length == 1 ? "" : parts[1])) != null) {
             throw ProblemException.badRequest(
-                    "the query parameter \"" + name + "\" is given twice");
+                    "the query parameter \"" + name + "\" is given twice; give it only once");
         }
     }
 
@@ -72,8 +72,12 @@ public final class QueryParameters {
         return value == null ? null : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** Returns a whole number within {@code min..max}, or {@code defaultValue} if it is missing. */
-    long number(String name, long min, long max, long defaultValue) {
+    /**
+     * Returns a whole number within {@code min..max}, or {@code defaultValue} if it is missing.
+     *
+     * @param unit what the number counts, for the error message
+     */
+    long number(String name, String unit, long min, long max, long defaultValue) {
         String text = text(name);
         if (text == null) {
             return defaultValue;
@@ -86,11 +90,16 @@ public final class QueryParameters {
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw invalid(name, text, "a whole number from " + min + " to " + max);
+        throw invalid(name, text, "a whole number of " + unit + ", from " + min + " to " + max);
     }
 
     long timeoutMillis(ApiOptions options) {
-        return number("timeout", 1, MAX_TIMEOUT_MILLIS, options.timeouts().operationMillis());
+        return number(
+                "timeout",
+                "milliseconds",
+                1,
+                MAX_TIMEOUT_MILLIS,
+                options.timeouts().operationMillis());
     }
 
     /**
@@ -101,14 +110,15 @@ public final class QueryParameters {
         int defaultMillis = ApiOptions.Timeouts.DEFAULT.operationMillis();
         try {
             return new QueryParameters(raw, ALL)
-                    .number("timeout", 1, MAX_TIMEOUT_MILLIS, defaultMillis);
+                    .number("timeout", "milliseconds", 1, MAX_TIMEOUT_MILLIS, defaultMillis);
         } catch (ProblemException invalid) {
             return defaultMillis;
         }
     }
 
     long waitMillis() {
-        return TimeUnit.SECONDS.toMillis(number("wait", 0, KeyLimits.MAX_WAIT_SECONDS, 0));
+        return TimeUnit.SECONDS.toMillis(
+                number("wait", "seconds", 0, KeyLimits.MAX_WAIT_SECONDS, 0));
     }
 
     /** Returns how long a node may hold a request; 0 if it does not wait, or is not valid. */
@@ -135,11 +145,11 @@ public final class QueryParameters {
     }
 
     int r(ClusterConfig config) {
-        return (int) number("r", 1, config.n(), config.r());
+        return (int) number("r", "replicas", 1, config.n(), config.r());
     }
 
     int w(ClusterConfig config) {
-        return (int) number("w", 1, config.n(), config.w());
+        return (int) number("w", "replicas", 1, config.n(), config.w());
     }
 
     /** Returns the mode of the request. With {@code repair=false}, it can only be sloppy. */
@@ -150,7 +160,7 @@ public final class QueryParameters {
             case "strict" -> {
                 if (!repairs) {
                     throw ProblemException.badRequest(
-                            "a strict read must repair; leave out mode or repair");
+                            "a strict read must repair; leave out mode=strict or repair=false");
                 }
                 yield QuorumMode.STRICT;
             }

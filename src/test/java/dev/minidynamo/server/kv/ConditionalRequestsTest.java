@@ -48,6 +48,9 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
         assertThat(getWith("If-Match: *").status()).isEqualTo(200);
         assertThat(getWith("If-None-Match: W/" + etag).status()).isEqualTo(304);
         assertThat(getWith("If-Unmodified-Since: " + past).status()).isEqualTo(412);
+        assertThat(getWith("If-Unmodified-Since: " + past).text())
+                .contains("leave out If-Unmodified-Since");
+        assertThat(getWith("If-Match: \"x\"").text()).contains("leave out If-Match");
         assertThat(getWith("If-Unmodified-Since: some day").status()).isEqualTo(200);
         assertThat(getWith("Range: bytes=0-0").status()).isEqualTo(200);
         assertThat(send("GET", "/kv/absent", "If-Match: *\r\n", new byte[0]).status())

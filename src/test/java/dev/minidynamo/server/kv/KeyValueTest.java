@@ -145,7 +145,9 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "GET|/kv?key=a&prefix=b|400|prefix",
                 "GET|/kv?prefix=a&w=1|400|is unknown",
                 "PUT|/kv/a?ttl=0|400|ttl",
-                "PUT|/kv/a?expires=1790000000|400|expires",
+                "PUT|/kv/a?ttl=5m|400|a whole number of seconds",
+                "GET|/kv/a?timeout=5s|400|a whole number of milliseconds",
+                "PUT|/kv/a?expires=1790000000|400|milliseconds since 1970",
                 "PUT|/kv/a?expires=9999999999999|400|expires",
                 "PUT|/kv/a?ttl=1&expires=1|400|exclude each other",
                 "GET|/kv/a?repair=false&mode=strict|400|must repair",
@@ -293,6 +295,7 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains("\"outcome\":\"indeterminate\"")
                 .contains("\"required\":1")
                 .contains("\"acknowledged\":0")
+                .contains("(0 acknowledged, W=1)", "it is safe to retry the write")
                 .contains("\"node\":\"n1\"");
     }
 
@@ -307,7 +310,8 @@ class KeyValueTest extends AbstractOneNodeTest {
                 .contains("\"outcome\":\"rejected\"")
                 .contains(
                         "no replica has stored the write: every replica refused the write's"
-                            + " timestamp as too far ahead")
+                                + " timestamp as too far ahead")
+                .contains("synchronise the clocks")
                 .doesNotContain("not sent");
     }
 
@@ -319,7 +323,8 @@ class KeyValueTest extends AbstractOneNodeTest {
 
         assertThat(answer.status()).isEqualTo(507);
         assertThat(answer.text())
-                .contains("\"outcome\":\"indeterminate\"", "the write may still become visible");
+                .contains("\"outcome\":\"indeterminate\"", "the write may still become visible")
+                .contains("(at n1, full)", "delete keys, or give the full nodes more");
     }
 
     @Test
@@ -330,7 +335,8 @@ class KeyValueTest extends AbstractOneNodeTest {
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text())
-                .contains("\"acknowledged\":0", "\"outcome\":\"rejected\"", "\"node\":\"n1\"");
+                .contains("\"acknowledged\":0", "\"outcome\":\"rejected\"", "\"node\":\"n1\"")
+                .contains("(0 answered, R=1); retry");
 
         RawHttp.Answer list = get("/kv?prefix=a&timeout=50");
         assertThat(list.status()).isEqualTo(503);

@@ -1,0 +1,99 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.store.coordinator.bulk.BatchListener;
+import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Creates the field {@code detail} for an operation that has failed. Each text says what happened,
+ * and then what the client or the operator can do about it.
+ */
+final class FailureDetails {
+
+    private static final String CHECK_NODES =
+            "if the error persists, check the nodes with \"mini-dynamo status\"";
+
+    private FailureDetails() {}
+
+    static String of(ReadOutcome.Unavailable read) {
+        return ofRead(read.why(), read.answered(), read.needed()) + advice(read.replicas());
+    }
+
+    static String of(ListOutcome.Unavailable list) {
+        return ofRead(list.why(), list.answered(), list.needed()) + advice(List.of());
+    }
+
+    static String of(WriteOutcome write) {
+        return switch (write) {
+            case WriteOutcome.Written _ -> throw new IllegalArgumentException("it has not failed");
+            case WriteOutcome.Conflict conflict -> conflict.why();
+            case WriteOutcome.Rejected rejected ->
+                    "no replica has stored the write: " + rejected.why() + advice(write.replicas());
+            case WriteOutcome.Indeterminate failed ->
+                    "too few replicas acknowledged the write (%d acknowledged, W=%d), but it may still become visible; %s"
+                            .formatted(
+                                    failed.acks(),
+                                    failed.needed(),
+                                    howToRetry(failed.repeatWith()));
+            case WriteOutcome.DiskFull failed ->
+                    "too few replicas have space (%s), but the write may still become visible; delete keys, or give the full nodes more disk space or heap; then %s"
+                            .formatted(whyFull(write.replicas()), howToRetry(failed.repeatWith()));
+        };
+    }
+
+    static String of(BatchListener.Skip reason) {
+        String why =
+                switch (reason) {
+                    case EARLIER_LINE_FAILED -> "an earlier line of this key has failed";
+                    case OUT_OF_TIME -> "the batch has run out of time";
+                    case DEADLINE_PASSED -> "the deadline of the batch has passed";
+                    case ANSWER_FULL -> "the values of other lines fill the response";
+                };
+        return why + "; send this line again in another batch";
+    }
+
+    private static String ofRead(String why, int answered, int needed) {
+        return "%s (%d answered, R=%d)".formatted(why, answered, needed);
+    }
+
+    /** Returns the end of the text for an operation that has changed nothing. */
+    private static String advice(List<ReplicaAnswer> replicas) {
+        if (anyRefused(replicas, Reply.Reason.CLOCK_AHEAD)) {
+            return "; synchronise the clocks of the nodes, and then retry";
+        }
+        return anyRefused(replicas, Reply.Reason.NOT_SYNCHRONISED)
+                ? "; a replica is still catching up, so retry later; " + CHECK_NODES
+                : "; retry, if possible at another node; " + CHECK_NODES;
+    }
+
+    private static boolean anyRefused(List<ReplicaAnswer> replicas, Reply.Reason reason) {
+        return replicas.stream().anyMatch(replica -> replica.refusal() == reason);
+    }
+
+    /** If the key keeps siblings, a retry without the context could add the value a second time. */
+    private static String howToRetry(@Nullable Siblings retryContext) {
+        return retryContext == null
+                ? "it is safe to retry the write"
+                : "retry with the Dynamo-Context of this response, so that the retry replaces this"
+                        + " write";
+    }
+
+    /** Returns the first replica that has no space, with the reason that it gave. */
+    private static String whyFull(List<ReplicaAnswer> replicas) {
+        String reason = Reply.Reason.DISK_FULL + ": ";
+        return replicas.stream()
+                .filter(replica -> replica.detail().startsWith(reason))
+                .map(replica ->
+                        "at " + replica.node() + ", " + replica.detail().substring(reason.length()))
+                .findFirst()
+                .orElse("the disk is full");
+    }
+}
