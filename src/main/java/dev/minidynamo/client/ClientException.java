@@ -23,20 +23,30 @@ public final class ClientException extends RuntimeException {
 
     private final Kind kind;
 
+    /** The status of the server's refusal, or 0 if the failure is of another kind. */
+    private final int status;
+
     public ClientException(Kind kind, String sentence) {
         this(kind, sentence, null);
     }
 
     public ClientException(Kind kind, String sentence, @Nullable Throwable cause) {
+        this(kind, sentence, cause, 0);
+    }
+
+    private ClientException(Kind kind, String sentence, @Nullable Throwable cause, int status) {
         super(sentence.endsWith(".") ? sentence : sentence + ".", cause);
         this.kind = kind;
+        this.status = status;
     }
 
     /** Returns the exception for the status of an error, and the reason that a server gave. */
     public static ClientException ofRefusal(String server, int status, String reason) {
         return new ClientException(
                 status == 400 || status == 413 || status == 414 ? Kind.INVALID : Kind.FAILED,
-                status == 409 ? reason : server + " answered " + status + ": " + reason);
+                status == 409 ? reason : server + " answered " + status + ": " + reason,
+                null,
+                status);
     }
 
     /** Returns the exception for an interrupted wait, and keeps the thread's flag set. */
@@ -52,6 +62,11 @@ public final class ClientException extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether a server has refused the request because its token is missing or wrong. */
+    public boolean isUnauthorized() {
+        return status == 401;
     }
 
     public String sentence() {

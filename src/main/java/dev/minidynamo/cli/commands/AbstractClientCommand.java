@@ -91,7 +91,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         return refused;
     }
 
-    /** Gives a failure of the client its exit status. */
+    /** Gives a failure of the client its exit status, and adds what the user can do about it. */
     static CommandException toCommandException(ClientException failure) {
         int status =
                 switch (failure.kind()) {
@@ -99,7 +99,11 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                     case FAILED -> FAILED;
                     case UNREACHABLE, INDETERMINATE -> UNREACHABLE;
                 };
-        return new CommandException(status, failure.sentence());
+        String advice =
+                status == UNREACHABLE
+                        ? CommandClient.NODE_ADVICE
+                        : failure.isUnauthorized() ? " Give the right token with --token." : "";
+        return new CommandException(status, failure.sentence() + advice);
     }
 
     /**

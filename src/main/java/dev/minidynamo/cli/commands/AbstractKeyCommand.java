@@ -50,7 +50,11 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     /** Reports the result of a write, and returns the exit status. */
     final int reportWrite(ServerAnswer response, String verb) {
         if (!response.ok()) {
-            return reportRefusal(response);
+            int status = reportRefusal(response);
+            if (!json && !response.context().isEmpty()) { // the user cannot see the header
+                printError("to retry, run the command again with --context=" + response.context());
+            }
+            return status;
         }
         String replicas = response.header(KeyHeaders.REPLICAS);
         json(

@@ -29,6 +29,13 @@ final class CommandClient {
 
     static final int NOT_FOUND = 404;
 
+    /** Follows the message that no node has answered. */
+    static final String NODE_ADVICE =
+            " Check that the node is running, or name another node with --url.";
+
+    private static final String DASHBOARD_ADVICE =
+            " Check that the dashboard is running at this address.";
+
     /** About five lines of a terminal. */
     private static final int MAX_SHOWN_LENGTH = 400;
 
@@ -96,22 +103,32 @@ final class CommandClient {
     ServerAnswer send(Call call) {
         String summary =
                 call.forDashboard() ? "the dashboard did not answer" : Failover.NO_NODE_ANSWERED;
+        List<Server> ofWrongKind = new ArrayList<>();
         try {
             return Failover.firstAnswer(
                     http,
                     servers(),
                     timeout,
                     summary,
-                    server -> Attempt.answered(sendToRightKind(server, call)));
+                    server -> Attempt.answered(sendToRightKind(server, call, ofWrongKind)));
         } catch (ClientException noAnswer) {
-            throw AbstractClientCommand.toCommandException(noAnswer);
+            if (noAnswer.kind() != ClientException.Kind.UNREACHABLE) {
+                throw AbstractClientCommand.toCommandException(noAnswer);
+            }
+            // The message about a server of the wrong kind already says what to do.
+            String advice = call.forDashboard() ? DASHBOARD_ADVICE : NODE_ADVICE;
+            throw new CommandException(
+                    AbstractClientCommand.UNREACHABLE,
+                    noAnswer.sentence() + (ofWrongKind.isEmpty() ? advice : ""));
         }
     }
 
-    private ServerAnswer sendToRightKind(Server server, Call call) throws IOException {
+    private ServerAnswer sendToRightKind(Server server, Call call, List<Server> ofWrongKind)
+            throws IOException {
         ServerAnswer answer = sendTo(server.address(), call);
         String mismatch = wrongServerFor(call, answer);
         if (mismatch != null) {
+            ofWrongKind.add(server);
             throw new IOException(mismatch);
         }
         return answer;

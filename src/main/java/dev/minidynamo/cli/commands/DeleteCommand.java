@@ -77,7 +77,8 @@ public final class DeleteCommand extends AbstractKeyCommand {
             return reportWrite(send(delete, KeyQuery.NONE.w(w)), "deleted");
         }
         if (context != null) {
-            throw new CommandException("--context belongs to one KEY.");
+            throw new CommandException(
+                    "--context applies to a single KEY; leave it out with --prefix or --all.");
         }
         if ("".equals(prefix)) { // probably a variable that is not set
             throw new CommandException("the prefix is empty; to delete all keys, use --all.");

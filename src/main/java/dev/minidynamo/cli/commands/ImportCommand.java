@@ -99,9 +99,9 @@ public final class ImportCommand extends AbstractClientCommand {
             throw new CommandException(
                     invalid.sentence() + " Nothing was stored." + advice(invalid));
         } catch (ClientException failure) {
+            CommandException refusal = toCommandException(failure);
             throw new CommandException(
-                    toCommandException(failure).exitStatus(),
-                    failure.sentence() + untriedAdvice(failure.getCause()));
+                    refusal.exitStatus(), refusal.sentence() + untriedAdvice(failure.getCause()));
         } catch (IOException e) {
             throw new CommandException(
                     "%s cannot be read: %s.%s"

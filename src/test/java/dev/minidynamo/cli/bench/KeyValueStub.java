@@ -25,6 +25,7 @@ public final class KeyValueStub implements AutoCloseable {
     private final HttpServer server;
     private volatile byte[] answer =
             "{\"detail\":\"as the test says\"}".getBytes(StandardCharsets.UTF_8);
+    private final Map<String, String> headers = new ConcurrentHashMap<>();
     private final IntUnaryOperator statusOfRequest;
 
     /**
@@ -45,6 +46,11 @@ public final class KeyValueStub implements AutoCloseable {
     /** The body of the answers whose status is given. */
     public void answerWith(String body) {
         answer = body.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Adds a header to the answers whose status is given. */
+    public void answerWithHeader(String name, String value) {
+        headers.put(name, value);
     }
 
     public Map<String, byte[]> values() {
@@ -73,6 +79,7 @@ public final class KeyValueStub implements AutoCloseable {
                             + "?"
                             + exchange.getRequestURI().getRawQuery();
             if (status != 0) {
+                headers.forEach(exchange.getResponseHeaders()::set);
                 exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
                 exchange.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
                 exchange.getResponseBody().write(answer);

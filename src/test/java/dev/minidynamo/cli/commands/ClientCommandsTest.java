@@ -49,7 +49,8 @@ class ClientCommandsTest extends CommandLineFixture {
             assertThat(run("put", "--url=http://127.0.0.1:1," + stub.uri(), "k", "v")).isZero();
         }
         assertThat(run("get", "--url=http://127.0.0.1:1", "k")).isEqualTo(3);
-        assertThat(err.toString()).contains("no node answered: http://127.0.0.1:1");
+        assertThat(err.toString())
+                .contains("no node answered: http://127.0.0.1:1", "name another node with --url.");
     }
 
     @Test
@@ -146,7 +147,28 @@ class ClientCommandsTest extends CommandLineFixture {
     @Test
     void aScenarioWithoutADashboardSaysSo() {
         assertThat(run("scenario", "--url=http://127.0.0.1:1", "handoff")).isEqualTo(3);
-        assertThat(err.toString()).contains("the dashboard did not answer: http://127.0.0.1:1");
+        assertThat(err.toString())
+                .contains(
+                        "the dashboard did not answer: http://127.0.0.1:1",
+                        "Check that the dashboard is running");
+    }
+
+    @Test
+    void aFailedWriteOfACartPrintsTheContextForItsRetry() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(_ -> 503)) {
+            stub.answerWithHeader("Dynamo-Context", "abc");
+            assertThat(run("put", "--url=" + stub.uri(), "cart/a", "v")).isEqualTo(1);
+        }
+        assertThat(err.toString()).contains("run the command again with --context=abc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get k", "put k v", "list"})
+    void aRefusedTokenNamesItsFlag(String command) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(_ -> 401)) {
+            assertThat(run((command + " --url=" + stub.uri()).split(" "))).isEqualTo(1);
+        }
+        assertThat(err.toString()).contains("answered 401", "Give the right token with --token.");
     }
 
     @Test
