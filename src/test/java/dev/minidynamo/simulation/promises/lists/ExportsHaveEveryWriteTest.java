@@ -229,6 +229,17 @@ class ExportsHaveEveryWriteTest {
     }
 
     @Test
+    void aMemberThatIsDownIsNamedEvenIfNoKeyIsRead() {
+        story.kill(fallbacks.getFirst());
+        story.waitFor(seconds(3));
+
+        ListOutcome.Page page = story.list(coordinator, StoryRange.ALL, 100, COMPLETE);
+
+        assertThat(page.entries()).isEmpty();
+        assertThat(page.unheard()).containsExactly(id(fallbacks.getFirst()));
+    }
+
+    @Test
     void theListFailsIfMembersThatAreUpCouldHideAWrite() {
         whileAllOwnersAreDown(at -> story.put(at, MILK, "1 l", w(2)));
         Reply busy = new Reply.Refused(Reply.Reason.OVERLOADED, "busy");
