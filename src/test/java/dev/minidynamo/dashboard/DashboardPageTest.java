@@ -11,7 +11,6 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -194,11 +193,20 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void theLookupShowsThePlaceOfAKeyAlsoIfNoNodeReportsItsCopies() throws Exception {
-        String part = body(get("/lookup").param("key", "cat"));
-
-        assertThat(part).contains("%016x".formatted(Key.utf8("cat").token()), "data-place=\"3\"");
-        assertThat(part).contains("data-answer=\"unknown\"").doesNotContain("missing");
+    void theLookupHasTheVersionsOfOlderNodesWhichDoNotReportTheirCopies() throws Exception {
+        for (String path :
+                List.of("/lookup?key=cat", "/?key=cat", "/events/state?page=live&key=cat")) {
+            await().untilAsserted(() ->
+                    assertThat(body(get(path)))
+                            .contains(
+                                    "9f3a7c2100000000",
+                                    ">stale<",
+                                    ">newest<",
+                                    ">12 B<",
+                                    "hint for n2, written at",
+                                    "> by n1",
+                                    ">108213091029120000-n1-9f3a<"));
+        }
     }
 
     @Test

@@ -227,7 +227,13 @@ public final class FakeNode implements AutoCloseable {
                                         "hints",
                                         n.equals("n1")
                                                 ? List.of(
-                                                        Map.of("target", "n2", "ageMillis", 12000))
+                                                        Map.of(
+                                                                "target",
+                                                                "n2",
+                                                                "version",
+                                                                "108213091029120000-n1-9f3a",
+                                                                "ageMillis",
+                                                                12000))
                                                 : List.of()))
                         .toList());
     }

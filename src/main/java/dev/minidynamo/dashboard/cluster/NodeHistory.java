@@ -192,6 +192,10 @@ final class NodeHistory {
             }
             return;
         }
+        if (cluster.copies().rowsLackedBy(node.view().id()) > 0) {
+            current.markOldCopies(); // no hint is left for them, so the outage ends with a repair
+            return;
+        }
         if (wasCatchingUp || current.hasLackedData()) {
             String text = current.describeCatchUp(cluster, node, now);
             ended = new Ended(current, now, output.add("repair", "synchronised", text));

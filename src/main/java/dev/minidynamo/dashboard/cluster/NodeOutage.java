@@ -19,6 +19,7 @@ final class NodeOutage {
     private long mostHints;
     private long backMillis;
     private boolean empty;
+    private boolean hadOldCopies;
 
     /** {@code before} is the last snapshot before the outage. */
     NodeOutage(ClusterSnapshot before, NodeSnapshot node, long nowMillis) {
@@ -68,12 +69,16 @@ final class NodeOutage {
         empty = true;
     }
 
+    void markOldCopies() {
+        hadOldCopies = true;
+    }
+
     boolean hasHints() {
         return !keepers.isEmpty();
     }
 
     boolean hasLackedData() {
-        return empty || hasHints();
+        return empty || hadOldCopies || hasHints();
     }
 
     String describeHints() {

@@ -4,6 +4,7 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.HintPage;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
@@ -32,7 +33,7 @@ public class ConsoleService {
     /** Longer than a node's own timeout, so that the console shows the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Short, because a page waits for its list of hints. */
+    /** Short, because the page waits for these queries. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterPoller poller;
@@ -100,6 +101,19 @@ public class ConsoleService {
         return node
                 + " did not answer."
                 + (others.isEmpty() ? "" : " Try through " + others.getFirst() + ".");
+    }
+
+    /** Makes one node ask the others what they store of a key. */
+    public KeyReplicasReport lookup(EncodedKey key) throws IOException {
+        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
+        if (nodes.isEmpty()) {
+            throw new IOException("No node answers.");
+        }
+        return http.getJson(
+                nodes.getFirst().view().address(),
+                "/debug/explain?key=" + key.encoded(),
+                KeyReplicasReport.class,
+                QUERY_TIMEOUT);
     }
 
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */

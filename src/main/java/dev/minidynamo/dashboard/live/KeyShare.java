@@ -14,8 +14,13 @@ import java.util.Optional;
  * The keys of a node, and the bar beside their number.
  *
  * @param percent the estimated share of its keys of which it has the current copy; null if unknown
+ * @param lacksWrites whether the table shows that it lacks writes, while no hint says how many
  */
-public record KeyShare(String keys, @Nullable Integer percent) {
+public record KeyShare(String keys, @Nullable Integer percent, boolean lacksWrites) {
+
+    KeyShare(String keys, @Nullable Integer percent) {
+        this(keys, percent, /* lacksWrites= */ false);
+    }
 
     static KeyShare of(ClusterSnapshot snapshot, NodeSnapshot node) {
         if (node.lastReport().atMillis() == 0) {
@@ -28,8 +33,11 @@ public record KeyShare(String keys, @Nullable Integer percent) {
             return new KeyShare(number, progress.get().percent());
         }
         NodeLag lag = snapshot.lagOf(node);
-        if (!lag.behind() || lag.keys() == 0) {
+        if (lag.keys() == 0) {
             return new KeyShare(number, keys == 0 ? null : Integer.valueOf(100));
+        }
+        if (!lag.behind()) {
+            return new KeyShare(number, null, /* lacksWrites= */ true);
         }
         // The missed writes may be of keys that the node has, or of new ones.
         long owned = Math.clamp(snapshot.keys(), Math.max(keys, lag.keys()), keys + lag.keys());
@@ -37,6 +45,6 @@ public record KeyShare(String keys, @Nullable Integer percent) {
     }
 
     public boolean isShort() {
-        return percent != null && percent < 100;
+        return lacksWrites || (percent != null && percent < 100);
     }
 }

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.CellPreview;
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * The lookup: the place of one key on the ring, and the version that each node has in one sample.
+ * The lookup: the place of one key on the ring, and the version that each node has.
  *
  * @param token in hexadecimal
  * @param rows the owners in the order of the preference list, then other nodes with a copy or a
@@ -29,7 +32,7 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
      * What one node has.
      *
      * @param place its place in the preference list, from 1, or "fallback"
-     * @param answer newest, stale, missing, unreadable, unreachable or unknown
+     * @param answer newest, stale, missing, unreadable, refused, unreachable or unknown
      * @param size that of its values, or "deleted" or "expired"; empty without a version
      * @param version null if it has no copy, or does not say so
      * @param siblings empty unless the key keeps concurrent values
@@ -39,13 +42,30 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
             String place,
             String answer,
             String size,
-            @Nullable Version version,
+            @Nullable Written version,
             List<Sibling> siblings,
             List<Hint> hints) {}
 
-    public record Sibling(ValueLabel value, Version version) {}
+    public record Sibling(ValueLabel value, Written version) {}
 
-    public record Hint(String target, Version version) {}
+    public record Hint(String target, Written version) {}
+
+    /** A version, and when and by which node it was written. */
+    public record Written(String text, long wallMillis, String writer) {
+
+        /** Reads the form of {@link Version#toString}. The name of a writer may have hyphens. */
+        static Written of(String version) {
+            int first = version.indexOf('-');
+            return new Written(
+                    version,
+                    Long.parseLong(version.substring(0, first)) >>> Version.COUNTER_BITS,
+                    version.substring(first + 1, version.lastIndexOf('-')));
+        }
+
+        static Written of(Version version) {
+            return new Written(version.toString(), version.wallMillis(), version.writer().value());
+        }
+    }
 
     public static KeyVersions of(ClusterSnapshot snapshot, Key key) {
         KeyCopyComparison copies = snapshot.copies().compare(key, snapshot.ring());
@@ -54,7 +74,9 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
                         .filter(holding ->
                                 copies.owners().contains(holding.node())
                                         || holding.cells().findAny().isPresent())
-                        .sorted(Comparator.comparingInt(holding -> indexOf(copies, holding)))
+                        .sorted(
+                                Comparator.comparingInt(
+                                        holding -> indexOf(copies.owners(), holding.node())))
                         .map(holding -> row(snapshot, copies, holding))
                         .toList();
         return new KeyVersions(
@@ -64,28 +86,77 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
                 rows);
     }
 
+    /** Returns the versions that one node has collected from the others. */
+    public static KeyVersions of(EncodedKey key, KeyReplicasReport report) {
+        List<String> owners = report.place().primaries();
+        List<Row> rows =
+                report.replicas().stream()
+                        .sorted(Comparator.comparingInt(replica -> indexOf(owners, replica.node())))
+                        .map(replica -> row(owners, replica))
+                        .toList();
+        return new KeyVersions(key, report.place().token(), report.place().partition(), rows);
+    }
+
+    /** Whether a node answers, but has not reported its copy of this key. */
+    public boolean hasUnknown() {
+        return rows.stream().anyMatch(row -> row.answer.equals("unknown"));
+    }
+
     /** Whether a node has not reported, and so may have a version newer than all that are shown. */
     public boolean isIncomplete() {
         return rows.stream()
                 .anyMatch(row ->
-                        List.of("unreachable", "unknown", "unreadable").contains(row.answer));
+                        List.of("unreachable", "refused", "unknown", "unreadable")
+                                .contains(row.answer));
     }
 
-    private static int indexOf(KeyCopyComparison copies, Holding holding) {
-        int index = copies.owners().indexOf(holding.node());
-        return index < 0 ? copies.owners().size() : index;
+    private static <N> int indexOf(List<N> owners, N node) {
+        return owners.contains(node) ? owners.indexOf(node) : owners.size();
+    }
+
+    private static <N> String place(List<N> owners, N node) {
+        return owners.contains(node) ? String.valueOf(owners.indexOf(node) + 1) : "fallback";
+    }
+
+    private static Row row(List<String> owners, KeyReplicasReport.Replica replica) {
+        String version = replica.version();
+        String size =
+                Boolean.TRUE.equals(replica.tombstone())
+                        ? "deleted"
+                        : DisplayFormat.bytes(Objects.requireNonNullElse(replica.valueBytes(), 0));
+        List<Sibling> siblings =
+                Stream.ofNullable(replica.siblings())
+                        .flatMap(List::stream)
+                        .map(value ->
+                                new Sibling(
+                                        ValueLabel.of(value.bytes(), value.contentType()),
+                                        Written.of(value.version())))
+                        .toList();
+        List<Hint> hints =
+                Stream.ofNullable(replica.hints())
+                        .flatMap(List::stream)
+                        .map(hint -> new Hint(hint.target(), Written.of(hint.version())))
+                        .toList();
+        return new Row(
+                replica.node(),
+                place(owners, replica.node()),
+                replica.answer(),
+                version == null ? "" : size,
+                version == null ? null : Written.of(version),
+                siblings,
+                hints);
     }
 
     private static Row row(ClusterSnapshot snapshot, KeyCopyComparison copies, Holding holding) {
         String node = holding.node().value();
-        int index = indexOf(copies, holding);
-        String place = index < copies.owners().size() ? String.valueOf(index + 1) : "fallback";
+        String place = place(copies.owners(), holding.node());
         if (snapshot.copies().of(holding.node()).status() == LatestNodeCopiesReport.Status.SILENT) {
             return new Row(node, place, "unreachable", "", null, List.of(), List.of());
         }
         List<Hint> hints =
                 holding.hints().stream()
-                        .map(hint -> new Hint(hint.target().value(), hint.cell().version()))
+                        .map(hint ->
+                                new Hint(hint.target().value(), Written.of(hint.cell().version())))
                         .toList();
         CellPreview copy = holding.copy();
         if (copy == null || copy.unreadable()) {
@@ -94,10 +165,19 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
         List<Sibling> siblings =
                 snapshot.ring().keepsSiblings(copies.key())
                         ? copy.alive().stream()
-                                .map(value -> new Sibling(ValueLabel.of(value), value.version()))
+                                .map(value ->
+                                        new Sibling(
+                                                ValueLabel.of(value), Written.of(value.version())))
                                 .toList()
                         : List.of();
-        return new Row(node, place, answer(holding), size(copy), copy.version(), siblings, hints);
+        return new Row(
+                node,
+                place,
+                answer(holding),
+                size(copy),
+                Written.of(copy.version()),
+                siblings,
+                hints);
     }
 
     private static String answer(Holding holding) {

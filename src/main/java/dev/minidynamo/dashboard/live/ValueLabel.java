@@ -105,7 +105,7 @@ public record ValueLabel(String text, boolean literal) {
         return of(value.text(), value.bytes());
     }
 
-    private static ValueLabel of(byte[] value, @Nullable String contentType) {
+    static ValueLabel of(byte[] value, @Nullable String contentType) {
         String text = ValueTextDecoder.decode(value, contentType);
         return of(
                 text == null ? null : ValueTextDecoder.truncate(text, CellPreview.MAX_CHARACTERS),

@@ -58,8 +58,7 @@ final class MissedWritesScenario implements Scenario.Script {
                         "Connect " + victim + " again, with anti-entropy paused",
                         "The copies on "
                                 + victim
-                                + " stay old. It still counts as caught up, because no hint says"
-                                + " what it lacks.",
+                                + " stay old, although it is up. Nothing repairs them.",
                         this::connect),
                 switch (repair) {
                     case ANTI_ENTROPY ->

@@ -11,6 +11,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -93,6 +94,22 @@ class EventTimelineTest {
 
         timeline.addEventsOf(snapshot(UP, STARTING, DOWN));
         assertThat(texts()).endsWith("n2 ended by itself", "n2 is starting", "n3 was killed");
+    }
+
+    @Test
+    void aNodeWhoseHintsAreLostHasCaughtUpOnlyWhenItsCopiesAreRepaired() {
+        SampleCopies copies =
+                new SampleCopies()
+                        .copy("tea", "chai", 60_000, "n2")
+                        .copy("tea", "mint", 9_000, "n1", "n3");
+        timeline.addEventsOf(healthy(3));
+        timeline.addEventsOf(copies.in(SampleSnapshots.hinted(1, UP, DOWN, UP)));
+        timeline.addEventsOf(copies.in(healthy(3)));
+        timeline.addEventsOf(copies.in(healthy(3)));
+        assertThat(texts().getLast()).startsWith("n2 is back");
+
+        timeline.addEventsOf(copies.repaired("tea", "mint", 9_000, "n2").in(healthy(3)));
+        assertThat(texts().getLast()).startsWith("n2 has caught up");
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
-import org.springframework.util.ConcurrentLruCache;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -19,8 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The list of the hints that one node keeps for another. */
 @Controller
@@ -65,20 +62,8 @@ class HintListPart {
 
     private static final DisplayFormat WORDS = new DisplayFormat();
 
-    /** A node reads each listed hint from its disk, so it is asked less often than for a sample. */
-    private static final long REFRESH_MILLIS = 2_000;
-
-    /** A slow node must not hold back the rest of the page for longer. */
-    private static final long MAX_WAIT_MILLIS = 300;
-
-    /** One for each page that can be open. */
-    private static final int MAX_LISTS = 100;
-
     private final ConsoleService console;
-
-    /** The last request for each open list. Pages that show the same list share it. */
-    private final ConcurrentLruCache<Query, CompletableFuture<Listing>> requests =
-            new ConcurrentLruCache<>(MAX_LISTS, this::request);
+    private final RecentAnswers<Query, Listing> lists = new RecentAnswers<>(this::list);
 
     HintListPart(ConsoleService console) {
         this.console = console;
@@ -99,25 +84,11 @@ class HintListPart {
         if (query.keeper().isEmpty()) {
             return Optional.of(fragment(null));
         }
-        CompletableFuture<Listing> last = requests.get(query);
-        if (last.isCompletedExceptionally()
-                || (last.isDone()
-                        && System.currentTimeMillis() - last.join().atMillis() >= REFRESH_MILLIS)) {
-            requests.remove(query);
-        }
-        return requests.get(query)
-                .thenApply(listing -> Optional.of(fragment(listing)))
-                .completeOnTimeout(Optional.empty(), MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
+        return lists.to(query).map(HintListPart::fragment);
     }
 
     private static Fragment fragment(@Nullable Listing listing) {
         return new Fragment("parts/hints", "hints-result", new Hints(listing, WORDS));
-    }
-
-    private CompletableFuture<Listing> request(Query query) {
-        return CompletableFuture.supplyAsync(
-                () -> list(query), Thread.ofPlatform().daemon().name("hint-list")::start);
     }
 
     private Listing list(Query query) {

@@ -184,7 +184,6 @@ class LiveFragments {
                         new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
                         new Fragment(
                                 "parts/live", "copies", new Copies(table.body(), story != null)),
-                        LookupPart.at(moment, fields),
                         ScenarioPart.of(panel),
                         new Fragment(
                                 "parts/live",

@@ -13,6 +13,8 @@ import dev.minidynamo.store.model.Key;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
 
+import java.util.List;
+
 /**
  * Builds the model of the whole page Live. Browsers get it on a load, and after a form without
  * JavaScript.
@@ -22,10 +24,12 @@ class LivePage {
 
     private final EventStreamHub hub;
     private final LiveFragments fragments;
+    private final LookupPart lookup;
 
-    LivePage(EventStreamHub hub, LiveFragments fragments) {
+    LivePage(EventStreamHub hub, LiveFragments fragments, LookupPart lookup) {
         this.hub = hub;
         this.fragments = fragments;
+        this.lookup = lookup;
     }
 
     /** {@code form} is what the console shows. */
@@ -33,6 +37,7 @@ class LivePage {
         Moment moment = hub.moment();
         Key chosen = fragments.choose(fields);
         return new ModelAndView("index", Fragment.variablesOf(fragments.at(moment, fields, query)))
+                .addAllObjects(Fragment.variablesOf(List.of(lookup.now(moment, fields))))
                 .addObject("moment", moment)
                 .addObject("config", moment.snapshot().config())
                 .addObject("form", form)

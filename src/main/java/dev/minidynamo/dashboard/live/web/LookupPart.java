@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.live.web;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.KeyVersions;
@@ -14,7 +15,14 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.servlet.ModelAndView;
 
-/** The versions of the key on the ring. */
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The versions of the key on the ring. They come from the sample. If that lacks the copy of a node,
+ * as it does for a node of an older release, one node is asked to collect them.
+ */
 @Controller
 class LookupPart {
 
@@ -29,10 +37,14 @@ class LookupPart {
 
     private final ClusterPoller poller;
     private final EventStreamHub hub;
+    private final ConsoleService console;
+    private final RecentAnswers<KeyVersions, KeyVersions> collected =
+            new RecentAnswers<>(this::collect);
 
-    LookupPart(ClusterPoller poller, EventStreamHub hub) {
+    LookupPart(ClusterPoller poller, EventStreamHub hub, ConsoleService console) {
         this.poller = poller;
         this.hub = hub;
+        this.console = console;
     }
 
     @GetMapping("/lookup")
@@ -43,19 +55,46 @@ class LookupPart {
         } catch (IllegalArgumentException noKey) {
             // The fragment says what is wrong with the key.
         }
-        return at(hub.moment(), fields).view();
+        return now(hub.moment(), fields).view();
     }
 
-    static Fragment at(Moment moment, ConsoleFields fields) {
-        KeyVersions versions = null;
-        String problem = "";
+    /** Waits for the node, if one has to be asked. */
+    Fragment now(Moment moment, ConsoleFields fields) {
+        return at(moment, fields, sampled -> Optional.of(collect(sampled))).orElseThrow();
+    }
+
+    /** Returns the versions for an open page, or nothing while the node is slow to answer. */
+    Optional<Fragment> recent(Moment moment, ConsoleFields fields) {
+        return at(moment, fields, collected::to);
+    }
+
+    private static Optional<Fragment> at(
+            Moment moment,
+            ConsoleFields fields,
+            Function<KeyVersions, Optional<KeyVersions>> complete) {
+        KeyVersions sampled;
         try {
-            if (!fields.encodedKey().text().isEmpty()) {
-                versions = KeyVersions.of(moment.snapshot(), fields.encodedKey().key());
+            if (fields.encodedKey().text().isEmpty()) {
+                return Optional.of(fragment(moment, null, ""));
             }
+            sampled = KeyVersions.of(moment.snapshot(), fields.encodedKey().key());
         } catch (IllegalArgumentException invalid) {
-            problem = String.valueOf(invalid.getMessage());
+            return Optional.of(fragment(moment, null, String.valueOf(invalid.getMessage())));
         }
+        return (sampled.hasUnknown() ? complete.apply(sampled) : Optional.of(sampled))
+                .map(versions -> fragment(moment, versions, ""));
+    }
+
+    private KeyVersions collect(KeyVersions sampled) {
+        try {
+            return KeyVersions.of(sampled.key(), console.lookup(sampled.key()));
+        } catch (IOException noAnswer) {
+            return sampled; // its rows say which copies are unknown
+        }
+    }
+
+    private static Fragment fragment(
+            Moment moment, @Nullable KeyVersions versions, String problem) {
         return new Fragment(
                 "parts/lookup",
                 "lookup-result",

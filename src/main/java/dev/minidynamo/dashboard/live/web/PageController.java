@@ -30,6 +30,7 @@ class PageController {
     private final LivePage page;
     private final PlanPart plan;
     private final HintListPart hints;
+    private final LookupPart lookup;
 
     PageController(
             ClusterPoller poller,
@@ -38,7 +39,8 @@ class PageController {
             LiveFragments fragments,
             LivePage page,
             PlanPart plan,
-            HintListPart hints) {
+            HintListPart hints,
+            LookupPart lookup) {
         this.poller = poller;
         this.hub = hub;
         this.renderer = renderer;
@@ -46,6 +48,7 @@ class PageController {
         this.page = page;
         this.plan = plan;
         this.hints = hints;
+        this.lookup = lookup;
     }
 
     /** The parameters {@code key} and {@code value} of the URL are entered into the console. */
@@ -83,6 +86,7 @@ class PageController {
             ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
         return moment -> {
             List<Fragment> all = new ArrayList<>(fragments.at(moment, fields, query));
+            lookup.recent(moment, fields).ifPresent(all::add);
             hints.recent(hintList).ifPresent(all::add);
             fragments.lateAnswersAt(moment, query).ifPresent(all::add);
             return renderer.render(all);

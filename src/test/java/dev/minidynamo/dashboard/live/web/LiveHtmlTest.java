@@ -41,6 +41,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
     private static final long MINUTE = 60_000;
 
     @Autowired private LiveFragments fragments;
+    @Autowired private LookupPart lookupPart;
     @Autowired private FragmentRenderer renderer;
 
     private static Moment moment(ClusterSnapshot sample, EventTimeline.Event... events) {
@@ -90,6 +91,20 @@ class LiveHtmlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void aNodeWithOldCopiesAndNoHintsHasNoFullBar() {
+        SampleCopies copies =
+                new SampleCopies()
+                        .copy("tea", "chai", MINUTE, "n2")
+                        .copy("tea", "mint", 9_000, "n1", "n3");
+        Document page = page(copies.in(SampleSnapshots.healthy(3)));
+
+        assertThat(page.select(".shares [data-differs]").eachAttr("data-node"))
+                .containsExactly("n2");
+        assertThat(page.select(".shares [data-node=n2]").text()).endsWith("lacks writes");
+        assertThat(page.select(".shares [data-node=n2] progress")).isEmpty();
+    }
+
+    @Test
     void theLookupHasTheVersionsAndHintsOfTheSample() {
         ClusterSnapshot sample =
                 new SampleCopies()
@@ -102,7 +117,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
         Document lookup =
                 Jsoup.parse(
-                        renderer.render(List.of(LookupPart.at(moment(sample), lunch)))
+                        renderer.render(List.of(lookupPart.now(moment(sample), lunch)))
                                 .get("lookup-result"));
 
         assertThat(lookup.select("tbody tr").eachAttr("data-node"))
