@@ -166,7 +166,12 @@ public final class NodeProblemMonitor {
             String text = "This node is not a member of the ring" + (why.isEmpty() ? "" : ": ");
             add("membership", LONG_MILLIS, text + why + ".");
         } else if (up < needed) {
-            String text = "This node reaches " + up + " of the " + needed + " nodes of a quorum.";
+            String text =
+                    "A quorum needs "
+                            + needed
+                            + " nodes, and this node reaches "
+                            + up
+                            + ", counting itself.";
             add("quorum", LONG_MILLIS, text);
         }
     }

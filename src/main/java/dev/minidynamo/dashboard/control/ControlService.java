@@ -254,21 +254,22 @@ public final class ControlService {
     public String injectLinkFault(LinkFaultRequest fault) {
         long orderedMillis = System.currentTimeMillis();
         linkFaults.put(fault);
-        String description =
+        String effect =
                 fault.drop()
-                        ? "is cut for " + fault.seconds() + " s"
-                        : "is slowed by %d ms and loses %d %% of its messages for %d s"
-                                .formatted(
-                                        fault.delayMillis(), fault.lossPercent(), fault.seconds());
+                        ? "is cut"
+                        : "is slowed by %d ms and loses %d %% of its messages"
+                                .formatted(fault.delayMillis(), fault.lossPercent());
         String kind = fault.drop() ? "link cut" : "link slow";
         timeline.add(
                 orderedMillis,
                 fault.a().value(),
                 "links",
                 kind,
-                "has a link to " + fault.b() + " that " + description);
+                "has a link to %s that %s for the next %d s"
+                        .formatted(fault.b(), effect, fault.seconds()));
         poller.pollSoon();
-        return "The link between " + fault.a() + " and " + fault.b() + " " + description + ".";
+        return "The link between %s and %s %s for %d s."
+                .formatted(fault.a(), fault.b(), effect, fault.seconds());
     }
 
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */

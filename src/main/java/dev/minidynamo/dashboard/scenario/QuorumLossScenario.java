@@ -44,7 +44,7 @@ final class QuorumLossScenario implements Scenario.Script {
                         this::kill),
                 new ScenarioStep(
                         "Try to write soup",
-                        "The write fails with 503, because too few nodes can store it.",
+                        "The write is refused, because too few nodes can store it.",
                         this::writeDuring),
                 new ScenarioStep(
                         "Start " + victims.getFirst() + ", and write fruit",
@@ -85,7 +85,8 @@ final class QuorumLossScenario implements Scenario.Script {
                 "The write was answered with " + write.status() + " instead of 503.");
         refusalMicros = write.micros();
         String counts = write.rejected() ? "nothing was sent" : write.counts() + " acknowledged";
-        cluster.evidence("503, " + counts + ", after " + DisplayFormat.micros(refusalMicros));
+        cluster.evidence(
+                "refused with 503 after " + DisplayFormat.micros(refusalMicros) + ": " + counts);
     }
 
     private void writeAfter() throws InterruptedException {

@@ -96,7 +96,7 @@ final class ScenarioKeySet {
     /** Returns a step that writes keys which one node owns, and which have the same fallback. */
     ScenarioStep firstStep(String owner, String coordinator) {
         return firstStep(
-                "Write " + OF_ONE_NODE + " keys that " + owner + " owns",
+                "Write " + OF_ONE_NODE + " keys that have a copy on " + owner,
                 () -> ownedBy(owner),
                 coordinator);
     }

@@ -29,7 +29,7 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
      * The maximum time to wait for the user before a step. If it were longer, the temporary
      * settings of the nodes would end meanwhile.
      */
-    public static final Duration MAX_PAUSE = Duration.ofMinutes(9);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(9);
 
     public enum State {
         RUNNING,
@@ -76,6 +76,7 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
 
     private final Function<ScenarioOperations, Scenario.Script> scriptFactory;
     private final Duration pause;
+    private final boolean pausesBeforeHealing;
     private final Runnable onChange;
     private final ScenarioOperations cluster;
     private final ScenarioStep firstStep;
@@ -87,9 +88,10 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
     private volatile List<Key> shownKeys = List.of();
     private volatile boolean aborted;
 
-    /** The run waits before each step until {@code pause} has passed or {@link #next} is called. */
+    /** {@link ScenarioService#start} explains {@code waitsForUser} and {@code pause}. */
     ScenarioRun(
             Scenario scenario,
+            boolean waitsForUser,
             Duration pause,
             Runnable onChange,
             Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory) {
@@ -98,7 +100,8 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
         this.proves = scenario.proves();
         this.promises = scenario.promises();
         this.scriptFactory = scenario.script();
-        this.pause = pause;
+        this.pause = waitsForUser ? MAX_PAUSE : pause;
+        this.pausesBeforeHealing = pause.isPositive();
         this.onChange = onChange;
         this.cluster = operationsFactory.apply(this);
         this.firstStep =
@@ -204,7 +207,7 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
             summary = "Aborted.";
         }
         endStep(end);
-        if (end == State.PASSED) {
+        if (end == State.PASSED && pausesBeforeHealing) {
             pauseBeforeHealing();
         }
         State finalState = end;
@@ -252,9 +255,7 @@ public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log
     /** Lets the audience see the effect of the last step, which the healing would remove. */
     private void pauseBeforeHealing() {
         try {
-            if (pause.isPositive()) {
-                pause();
-            }
+            pause();
         } catch (InterruptedException abort) {
             Thread.currentThread().interrupt(); // every check has passed, so it only ends the pause
         }

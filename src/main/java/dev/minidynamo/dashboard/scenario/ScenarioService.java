@@ -102,12 +102,20 @@ public class ScenarioService {
     /**
      * Starts a run and returns immediately; throws an exception if another one is running.
      *
-     * @param pause how long the run waits before each step, unless {@link #next} is called
+     * @param waitsForUser whether each pause lasts until {@link #next} is called
+     * @param pause how long the run waits before each step, and before the final healing. If it is
+     *     zero, not even a run that waits for the user pauses before the healing
      */
-    public synchronized ScenarioRun start(String name, Duration pause) {
+    public synchronized ScenarioRun start(String name, boolean waitsForUser, Duration pause) {
         Scenario scenario = find(name).scenario();
         requireNoneRunning();
-        current = new ScenarioRun(scenario, pause, () -> onChange.accept(name), operationsFactory);
+        current =
+                new ScenarioRun(
+                        scenario,
+                        waitsForUser,
+                        pause,
+                        () -> onChange.accept(name),
+                        operationsFactory);
         runs.put(name, current);
         current.start();
         return current;

@@ -47,8 +47,17 @@ public record ScenarioStory(
 
         /** Returns the last evidence, or an empty text. */
         public String finding() {
-            return evidence.isEmpty() ? "" : evidence.getLast();
+            return evidence.isEmpty() ? "" : withUnitsJoined(evidence.getLast());
         }
+    }
+
+    public ScenarioStory {
+        verdict = withUnitsJoined(verdict);
+    }
+
+    /** Keeps a line from breaking between a number and its unit. */
+    private static String withUnitsJoined(String text) {
+        return text.replaceAll("(?<=\\d) (?=(ms|s|min|%)(\\W|$))", "\u00a0");
     }
 
     public boolean running() {

@@ -175,7 +175,7 @@ class ControlController {
     ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
         Duration pause = Duration.ofSeconds(form.pauseSeconds());
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
-        return scenarios.start(name, form.waits() ? ScenarioRun.MAX_PAUSE : pause);
+        return scenarios.start(name, form.waits(), pause);
     }
 
     /** Continues a waiting scenario with its next step. */
