@@ -206,6 +206,7 @@ class ControlTest extends AbstractDashboardTest {
                     List.of(
                             "/control/nodes/n1/restart",
                             "/control/nodes/n2/kill",
+                            "/control/split",
                             "/control/links?a=n2&b=n1&kind=cut&seconds=7")) {
                 String page = body(form(path));
                 assertThat(page).contains("This stops all writes").contains("rel=\"icon\"");
