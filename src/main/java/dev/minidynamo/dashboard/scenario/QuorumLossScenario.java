@@ -84,7 +84,7 @@ final class QuorumLossScenario implements Scenario.Script {
                 write.status() == 503,
                 "The write was answered with " + write.status() + " instead of 503.");
         refusalMicros = write.micros();
-        String counts = write.rejected() ? "nothing was sent" : write.counts() + " acknowledged";
+        String counts = write.rejected() ? "nothing was stored" : write.counts() + " acknowledged";
         cluster.evidence(
                 "refused with 503 after " + DisplayFormat.micros(refusalMicros) + ": " + counts);
     }

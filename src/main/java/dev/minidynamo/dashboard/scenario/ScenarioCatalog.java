@@ -51,8 +51,8 @@ final class ScenarioCatalog {
                             "quorum-loss",
                             "Too few nodes",
                             "With fewer than W nodes, a write gets 503, and the answer says whether"
-                                + " it was sent to replicas. Writes succeed again as soon as enough"
-                                + " nodes are back.",
+                                    + " it may still appear. Writes succeed again as soon as enough"
+                                    + " nodes are back.",
                             List.of("P2", "P3"),
                             QuorumLossScenario::new),
                     new Scenario(
