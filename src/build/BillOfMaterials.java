@@ -30,7 +30,8 @@ void main(String[] arguments) {
         JsonNode reference = library.required("purl");
         // An offline build finds the bill of the previous build, which already has the library.
         if (ofProgram.valueStream().noneMatch(reference::equals)) {
-            bill.withArrayProperty("components").add(((ObjectNode) library).set("bom-ref", reference));
+            bill.withArrayProperty("components")
+                    .add(((ObjectNode) library).set("bom-ref", reference));
             dependencies.addObject().set("ref", reference);
             ofProgram.add(reference);
         }

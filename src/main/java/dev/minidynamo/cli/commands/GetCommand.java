@@ -37,7 +37,7 @@ public final class GetCommand extends AbstractKeyCommand {
             names = "--watch",
             description =
                     "Go on, and print each new state on a line, until Ctrl+C or until the reader of"
-                        + " a pipe ends.")
+                            + " a pipe ends.")
     private boolean watch;
 
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")

@@ -28,8 +28,8 @@ import java.util.Optional;
         name = "list",
         description =
                 "Prints keys in order, one on each line; with --json, also their versions and"
-                    + " sizes. In a key that is not printable text, bytes appear as \\xHH."
-                    + " --prefix, --start and --end accept this form.")
+                        + " sizes. In a key that is not printable text, bytes appear as \\xHH."
+                        + " --prefix, --start and --end accept this form.")
 public final class ListCommand extends AbstractClientCommand {
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
@@ -118,7 +118,7 @@ public final class ListCommand extends AbstractClientCommand {
         if (range.hasEqualBounds()) {
             printError(
                     "--start and --end are the same key, and --end is excluded, so the list is"
-                        + " empty.");
+                            + " empty.");
         }
         return range;
     }

@@ -97,7 +97,7 @@ final class NodeProcessConfiguration {
             if (port.tls() && settings.tls() == null) {
                 LOG.warn(
                         "server.ssl applies only to clients. Before another node joins, replace it"
-                            + " by the setting tls.");
+                                + " by the setting tls.");
             }
             LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
         }

@@ -53,7 +53,7 @@ public interface SpringApplicationSetup {
             if (!(context instanceof ServletWebServerApplicationContext)) {
                 throw new CommandException(
                         "spring.main.web-application-type would switch off the web server; remove"
-                            + " it.");
+                                + " it.");
             }
             ImageDefaults.addTo(context.getEnvironment(), flags, wholeCluster);
             setup.initialize(context);

@@ -40,7 +40,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Add a node while a client reads and writes",
                         "A new column appears. Each key that it takes over leaves one other node,"
-                            + " which is then “not an owner”.",
+                                + " which is then “not an owner”.",
                         this::grow),
                 new ScenarioStep(
                         "Remove the new node again",

@@ -39,7 +39,7 @@ final class ShoppingCartScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Cut " + alone + " off from " + DisplayFormat.list(others),
                         "The first row is a cart, which keeps concurrent values. The second row is"
-                            + " an ordinary key.",
+                                + " an ordinary key.",
                         this::split),
                 new ScenarioStep(
                         "Write milk to both keys through " + alone,
@@ -52,7 +52,7 @@ final class ShoppingCartScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Heal the network",
                         "The cart gets both values. The ordinary key keeps only the last write, so"
-                            + " its milk is lost.",
+                                + " its milk is lost.",
                         this::heal),
                 new ScenarioStep(
                         "Read the cart, and write the merged value",
