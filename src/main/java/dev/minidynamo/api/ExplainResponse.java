@@ -46,15 +46,20 @@ public record ExplainResponse(
         siblings = siblings == null ? List.of() : siblings;
         replicas = replicas == null ? List.of() : replicas;
         hinted = hinted == null ? List.of() : hinted;
-        rounds = rounds == null ? List.of(new Round("", 0, replicas)) : rounds;
+        rounds = rounds == null ? List.of(new Round("", null, 0, replicas)) : rounds;
     }
 
     /**
      * One round of requests. In the round {@code ask}, replicas return what they store, or an owner
      * adds the write to its siblings. In the round {@code store}, replicas store the resulting
      * cell.
+     *
+     * @param subject in a conditional write, what the round was about: {@code key}, {@code ballot}
+     *     or {@code proposal}
      */
-    public record Round(String round, int required, List<Replica> replicas) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Round(
+            String round, @Nullable String subject, int required, List<Replica> replicas) {}
 
     /**
      * The answer of one node. {@code standsFor} is the primary that the node replaced as a

@@ -12,6 +12,8 @@ public enum RequestOutcome {
     WRITTEN("written"),
     /** The write was not stored, because the client must do something else first. */
     CONFLICT("conflict"),
+    /** The write was not stored, because its condition is false. */
+    CONDITION_FAILED("condition failed"),
     /** The request was refused and has changed nothing. */
     REJECTED("rejected"),
     /** Too few replicas have acknowledged the write; it may still take effect. */
@@ -58,7 +60,8 @@ public enum RequestOutcome {
             case WriteOutcome.Written _ -> WRITTEN;
             case WriteOutcome.Conflict _ -> CONFLICT;
             case WriteOutcome.Rejected _ -> REJECTED;
-            case WriteOutcome.Indeterminate _ -> INDETERMINATE;
+            case WriteOutcome.ConditionFailed _ -> CONDITION_FAILED;
+            case WriteOutcome.Indeterminate _, WriteOutcome.Unsettled _ -> INDETERMINATE;
             case WriteOutcome.DiskFull _ -> DISK_FULL;
         };
     }

@@ -94,8 +94,11 @@ class StoreConfiguration {
      * and every hint manager through the transport, also those of its own node.
      */
     @Bean
-    QuorumCoordinator quorumCoordinator(NodeContext nodeContext, TimestampGuard timestampGuard) {
-        return loop.call(() -> assembly.quorumCoordinator(nodeContext, timestampGuard));
+    QuorumCoordinator quorumCoordinator(
+            NodeContext nodeContext, TimestampGuard timestampGuard, WalStore store) {
+        return loop.call(() ->
+                assembly.quorumCoordinator(
+                        nodeContext, timestampGuard, store.conditionSupporters()));
     }
 
     /** Starts and stops the parts, and holds the handler that passes requests to them. */

@@ -22,5 +22,6 @@ record NodeParts(
         QuorumCoordinator coordinator,
         TimestampGuard timestampGuard,
         TombstoneReaper reaper,
+        ProposalSweeper sweeper,
         RingGossip gossip,
         RingChangeCoordinator ringChanges) {}

@@ -109,9 +109,11 @@ class StoreConfigurationTest {
 
         @Bean
         @Primary
-        QuorumCoordinator coordinatorWithAnotherWriter(NodeContext nodeContext, Clock clock) {
+        QuorumCoordinator coordinatorWithAnotherWriter(
+                NodeContext nodeContext, Clock clock, WalStore store) {
             VersionSource versions = new ExactVersionSource(new NodeId("replaced"), clock);
-            return loop.call(() -> assembly.quorumCoordinator(nodeContext, versions));
+            return loop.call(() ->
+                    assembly.quorumCoordinator(nodeContext, versions, store.conditionSupporters()));
         }
     }
 

@@ -27,6 +27,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
+import dev.minidynamo.store.protocol.ConditionSupport;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Horizon;
@@ -185,6 +186,7 @@ public final class TestNode implements AutoCloseable {
                         new NodeContext(
                                 self, ring, clock, loop, this::send, failureDetector(clock)),
                         new ExactVersionSource(self, clock, hlc),
+                        _ -> true,
                         new SplittableRandom(),
                         CoordinatorOptions.of(64 << 20));
         String address = config.member(self).address();
@@ -281,7 +283,8 @@ public final class TestNode implements AutoCloseable {
                         RecordCountWatermark.NONE,
                         Horizon.NEW,
                         deadEntryCost,
-                        full);
+                        full,
+                        ConditionSupport.ALL_MEMBERS);
             }
 
             @Override

@@ -61,7 +61,13 @@ final class AnswerExplainer {
             case FOUND -> missedWrite(response).isPresent() ? Outcome.OLD : Outcome.FOUND;
             case NOT_FOUND -> Outcome.NOT_FOUND;
             case INDETERMINATE, DISK_FULL -> Outcome.UNCERTAIN;
-            case CONFLICT, REJECTED, UNAVAILABLE, NOT_ATTEMPTED, EXPIRED, UNKNOWN ->
+            case CONFLICT,
+                    CONDITION_FAILED,
+                    REJECTED,
+                    UNAVAILABLE,
+                    NOT_ATTEMPTED,
+                    EXPIRED,
+                    UNKNOWN ->
                     Outcome.REFUSED;
             case null -> Outcome.REFUSED;
         };

@@ -264,7 +264,8 @@ public record ConsoleResult(
             case NOT_FOUND ->
                     "No value is stored under this key. %s answered (R=%d)."
                             .formatted(acks, response.required());
-            case CONFLICT, REJECTED -> "Refused: %s. Nothing was %s.".formatted(why, done);
+            case CONFLICT, CONDITION_FAILED, REJECTED ->
+                    "Refused: %s. Nothing was %s.".formatted(why, done);
             case INDETERMINATE ->
                     "%s on %s, but W=%d. The write may still take effect later."
                             .formatted(capitalize(done), acks, response.required());

@@ -36,6 +36,10 @@ record EntityTags(List<String> sent) {
         return sent.isEmpty();
     }
 
+    boolean isAny() {
+        return sent.equals(List.of(ANY));
+    }
+
     /** Whether the header is {@code *}, or has a tag that stands for {@code tag}. */
     boolean includes(String tag) {
         return sent.stream().anyMatch(each -> standsFor(each, tag));

@@ -10,6 +10,7 @@ import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -64,6 +65,14 @@ public final class ExplainResponseBuilder {
                     case WriteOutcome.Written written ->
                             new Result(null, null, written.version(), List.of(), null);
                     case WriteOutcome.Conflict conflict -> new Result(conflict.why(), null);
+                    case WriteOutcome.ConditionFailed failed ->
+                            new Result(
+                                    FailureDetails.of(failed),
+                                    null,
+                                    failed.current(),
+                                    List.of(),
+                                    null);
+                    case WriteOutcome.Unsettled unsettled -> new Result(unsettled.why(), null);
                     case WriteOutcome.Rejected rejected -> new Result(rejected.why(), null);
                     case WriteOutcome.Indeterminate indeterminate ->
                             new Result(null, indeterminate.acks());
@@ -160,14 +169,26 @@ public final class ExplainResponseBuilder {
 
     /** Returns the rounds of the request in their order, without those that were not necessary. */
     private static List<ExplainResponse.Round> rounds(ReplicaAnswersReport rounds) {
-        return Stream.of(round("ask", rounds.asked()), round("store", rounds.stored()))
+        if (!rounds.steps().isEmpty()) {
+            return rounds.steps().stream().map(ExplainResponseBuilder::round).toList();
+        }
+        return Stream.of(round("ask", null, rounds.asked()), round("store", null, rounds.stored()))
                 .filter(round -> round.required() > 0)
                 .toList();
     }
 
-    private static ExplainResponse.Round round(String name, ReplicaAnswersReport.Round round) {
+    private static ExplainResponse.Round round(ReplicaAnswersReport.Step step) {
+        HiddenKey subject = step.subject();
+        return round(
+                step.stores() ? "store" : "ask",
+                subject == null ? "key" : subject.word(),
+                step.round());
+    }
+
+    private static ExplainResponse.Round round(
+            String name, @Nullable String subject, ReplicaAnswersReport.Round round) {
         return new ExplainResponse.Round(
-                name, round.required(), KeyResponses.replicas(round.replicas()));
+                name, subject, round.required(), KeyResponses.replicas(round.replicas()));
     }
 
     private static String whyNotFound(@Nullable Cell winner) {

@@ -21,6 +21,10 @@ final class FailureDetails {
     private static final String CHECK_NODES =
             "if the error persists, check the nodes with \"mini-dynamo status\"";
 
+    private static final String REPEAT_CONDITION =
+            "retry with the same condition; if the retry gets 412, read the key to see whether it"
+                + " has your value";
+
     private FailureDetails() {}
 
     static String of(ReadOutcome.Unavailable read) {
@@ -35,6 +39,21 @@ final class FailureDetails {
         return switch (write) {
             case WriteOutcome.Written _ -> throw new IllegalArgumentException("it has not failed");
             case WriteOutcome.Conflict conflict -> conflict.why();
+            case WriteOutcome.ConditionFailed failed ->
+                    failed.current() == null
+                            ? "the condition is false, so nothing was changed: the key has no"
+                                  + " value; to create it, send If-None-Match: * instead of"
+                                  + " If-Match"
+                            : "the condition is false, so nothing was changed: the key has a value"
+                                  + " with the version "
+                                    + failed.current()
+                                    + "; to change that value, read it, and send its ETag in"
+                                    + " If-Match";
+            case WriteOutcome.Unsettled unsettled ->
+                    "the write may have taken effect, or may do so later: "
+                            + unsettled.why()
+                            + "; "
+                            + REPEAT_CONDITION;
             case WriteOutcome.Rejected rejected ->
                     "no replica has stored the write: " + rejected.why() + advice(write.replicas());
             case WriteOutcome.Indeterminate failed ->
@@ -45,7 +64,11 @@ final class FailureDetails {
                                     howToRetry(failed.repeatWith()));
             case WriteOutcome.DiskFull failed ->
                     "too few replicas have space (%s), but the write may still become visible; delete keys, or give the full nodes more disk space or heap; then %s"
-                            .formatted(whyFull(write.replicas()), howToRetry(failed.repeatWith()));
+                            .formatted(
+                                    whyFull(write.replicas()),
+                                    write.rounds().steps().isEmpty()
+                                            ? howToRetry(failed.repeatWith())
+                                            : REPEAT_CONDITION);
         };
     }
 

@@ -1,6 +1,8 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,15 @@ public final class UriKeyParser {
             throw new ProblemException(
                     414, "the key has " + bytes.length + " bytes; the limit is 1,024");
         }
-        return Key.of(bytes);
+        Key key = Key.of(bytes);
+        if (key.isHidden()) {
+            throw ProblemException.badRequest(
+                    "keys that begin with "
+                            + EncodedKey.encodeForPath(HiddenKey.RESERVED.start())
+                            + " are reserved for the state of conditional writes; choose another"
+                            + " key");
+        }
+        return key;
     }
 
     /** Whether a raw path has a segment {@code .} or {@code ..}, in any encoding. */

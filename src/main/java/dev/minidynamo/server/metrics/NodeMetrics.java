@@ -2,6 +2,7 @@ package dev.minidynamo.server.metrics;
 
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.ConditionalWrites;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Version;
@@ -25,6 +26,11 @@ final class NodeMetrics {
                     "dynamo.operations",
                     "operations",
                     "Reads and writes coordinated by this node, by outcome and mode");
+    private static final MetricDefinition CONDITIONAL_WRITES =
+            new MetricDefinition(
+                    "dynamo.conditional.writes",
+                    "writes",
+                    "Writes with a condition coordinated by this node, by outcome");
     private static final MetricDefinition KEYS =
             new MetricDefinition(
                     "dynamo.keys",
@@ -58,6 +64,8 @@ final class NodeMetrics {
                             sample -> sample.status().coordinator().modes().get(mode.ordinal())));
         }
         coordinator(node.forPart(sample -> sample.status().coordinator()));
+        conditionalWrites(
+                node.forPart(sample -> sample.status().coordinator().conditionalWrites()));
         store(node.forPart(sample -> sample.status().store()));
         log(node.forPart(sample -> sample.status().store().log()));
         clocks(node.forPart(sample -> sample.status().clock()));
@@ -110,6 +118,18 @@ final class NodeMetrics {
                 new MetricDefinition(
                         "dynamo.waiting", "requests", "Reads and lists that wait for a change"),
                 CoordinatorStatus::waiting);
+    }
+
+    private static void conditionalWrites(StatusMeterRegistrar<ConditionalWrites> writes) {
+        writes.counter(CONDITIONAL_WRITES, ConditionalWrites::written, "outcome", "written");
+        writes.counter(
+                CONDITIONAL_WRITES,
+                ConditionalWrites::conditionFailed,
+                "outcome",
+                "condition failed");
+        writes.counter(CONDITIONAL_WRITES, ConditionalWrites::rejected, "outcome", "rejected");
+        writes.counter(
+                CONDITIONAL_WRITES, ConditionalWrites::indeterminate, "outcome", "indeterminate");
     }
 
     private static void store(StatusMeterRegistrar<StoreStatus> store) {

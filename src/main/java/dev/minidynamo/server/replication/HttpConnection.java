@@ -41,7 +41,8 @@ public final class HttpConnection implements AutoCloseable {
             byte[] body,
             @Nullable String horizon,
             @Nullable String deadEntryCost,
-            boolean full) {}
+            boolean full,
+            @Nullable String conditionSupport) {}
 
     /** Shorter than an operation, so that a fallback can still be asked. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -155,6 +156,9 @@ public final class HttpConnection implements AutoCloseable {
                                 + line(
                                         DeadEntryCostHeader.NAME,
                                         DeadEntryCostHeader.format(header.deadEntryCost()))
+                                + line(
+                                        ConditionSupportHeader.NAME,
+                                        ConditionSupportHeader.format(header.conditionSupport()))
                                 + (header.full() ? line(HttpTransport.FULL_HEADER, "true") : "");
         byte[] rest =
                 (lines + "Content-Length: " + body.length + "\r\n\r\n")
@@ -195,7 +199,8 @@ public final class HttpConnection implements AutoCloseable {
                 reader.bodyBytes(),
                 reader.horizon,
                 reader.deadEntryCost,
-                reader.full);
+                reader.full,
+                reader.conditionSupport);
     }
 
     private static String line(String name, String value) {
@@ -214,6 +219,7 @@ public final class HttpConnection implements AutoCloseable {
         private @Nullable String horizon;
         private @Nullable String deadEntryCost;
         private boolean full;
+        private @Nullable String conditionSupport;
         private @Nullable String problem;
 
         void begin() {
@@ -223,6 +229,7 @@ public final class HttpConnection implements AutoCloseable {
             horizon = null;
             deadEntryCost = null;
             full = false;
+            conditionSupport = null;
             complete = false;
         }
 
@@ -245,6 +252,8 @@ public final class HttpConnection implements AutoCloseable {
                 deadEntryCost = field.getValue();
             } else if (field.is(HttpTransport.FULL_HEADER)) {
                 full = field.contains("true");
+            } else if (field.is(ConditionSupportHeader.NAME)) {
+                conditionSupport = field.getValue();
             }
         }
 

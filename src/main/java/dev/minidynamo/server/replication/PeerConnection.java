@@ -177,7 +177,8 @@ final class PeerConnection {
                             from.with(
                                     HorizonHeader.parse(response.horizon()),
                                     DeadEntryCostHeader.parse(response.deadEntryCost()),
-                                    response.full()),
+                                    response.full(),
+                                    ConditionSupportHeader.parse(response.conditionSupport())),
                             replies);
         }
         return new Result.Answered(answer, sentBytes, response.body().length);

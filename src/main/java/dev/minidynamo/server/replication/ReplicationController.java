@@ -11,6 +11,7 @@ import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
+import dev.minidynamo.store.protocol.ConditionSupport;
 import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.LinkFaults;
@@ -109,13 +110,16 @@ public final class ReplicationController {
         DeadEntryCost cost =
                 DeadEntryCostHeader.parse(request.headers().get(DeadEntryCostHeader.NAME));
         boolean full = request.headers().contains(HttpTransport.FULL_HEADER, "true");
+        ConditionSupport support =
+                ConditionSupportHeader.parse(request.headers().get(ConditionSupportHeader.NAME));
         ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
             collector =
                     new ReplyCollector(
                             new RequestBatch(
-                                    batch.header().with(horizon, cost, full), batch.items()),
+                                    batch.header().with(horizon, cost, full, support),
+                                    batch.items()),
                             process,
                             respond);
         } catch (MalformedMessageException e) {
@@ -232,6 +236,9 @@ public final class ReplicationController {
                 response.header(
                         DeadEntryCostHeader.NAME,
                         DeadEntryCostHeader.format(header.deadEntryCost()));
+                response.header(
+                        ConditionSupportHeader.NAME,
+                        ConditionSupportHeader.format(header.conditionSupport()));
                 if (header.full()) {
                     response.header(HttpTransport.FULL_HEADER, "true");
                 }

@@ -22,6 +22,9 @@ final class CoordinatorCounters {
     long repairs;
     long repairsSkipped;
 
+    private CoordinatorStatus.ConditionalWrites conditionalWrites =
+            CoordinatorStatus.ConditionalWrites.NONE;
+
     private static final class OfMode {
 
         private final LatencyHistogram.Running reads = new LatencyHistogram.Running();
@@ -65,10 +68,20 @@ final class CoordinatorCounters {
                 counts.rejected++;
                 return; // a rejection says nothing about how long writes take
             }
-            case WriteOutcome.Indeterminate _ -> counts.indeterminate++;
+            case WriteOutcome.ConditionFailed _ ->
+                    throw new IllegalArgumentException("it counts only as a conditional write");
+            case WriteOutcome.Indeterminate _, WriteOutcome.Unsettled _ -> counts.indeterminate++;
             case WriteOutcome.DiskFull _ -> counts.diskFull++;
         }
         writeLatency.record(nanos);
+    }
+
+    /** A false condition is an ordinary answer, so it does not count among the failed writes. */
+    void countConditionalWrite(WriteOutcome outcome, long nanos) {
+        conditionalWrites = conditionalWrites.plus(outcome);
+        if (!(outcome instanceof WriteOutcome.ConditionFailed)) {
+            countWrite(QuorumMode.STRICT, outcome, nanos);
+        }
     }
 
     void countRead(QuorumMode mode, ReadOutcome outcome, long nanos) {
@@ -108,7 +121,8 @@ final class CoordinatorCounters {
                 waiting,
                 latency(readLatency),
                 latency(writeLatency),
-                statuses);
+                statuses,
+                conditionalWrites);
     }
 
     private static Latency latency(LatencyWindow window) {

@@ -1,8 +1,10 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The coordinator's counters since the node started, its recent latencies, and its current memory
@@ -26,7 +28,42 @@ public record CoordinatorStatus(
         int waiting,
         Latency readLatency,
         Latency writeLatency,
-        List<ModeStatus> modes) {
+        List<ModeStatus> modes,
+        ConditionalWrites conditionalWrites) {
+
+    public CoordinatorStatus {
+        // Older nodes do not send it.
+        conditionalWrites = Objects.requireNonNullElse(conditionalWrites, ConditionalWrites.NONE);
+    }
+
+    /**
+     * The numbers of writes with a condition, by outcome. All but those with a false condition also
+     * count as strict writes.
+     */
+    public record ConditionalWrites(
+            long written, long conditionFailed, long rejected, long indeterminate) {
+
+        static final ConditionalWrites NONE = new ConditionalWrites(0, 0, 0, 0);
+
+        ConditionalWrites plus(WriteOutcome outcome) {
+            return switch (outcome) {
+                case WriteOutcome.Written _ ->
+                        new ConditionalWrites(
+                                written + 1, conditionFailed, rejected, indeterminate);
+                case WriteOutcome.ConditionFailed _ ->
+                        new ConditionalWrites(
+                                written, conditionFailed + 1, rejected, indeterminate);
+                case WriteOutcome.Rejected _, WriteOutcome.Conflict _ ->
+                        new ConditionalWrites(
+                                written, conditionFailed, rejected + 1, indeterminate);
+                case WriteOutcome.Unsettled _,
+                        WriteOutcome.Indeterminate _,
+                        WriteOutcome.DiskFull _ ->
+                        new ConditionalWrites(
+                                written, conditionFailed, rejected, indeterminate + 1);
+            };
+        }
+    }
 
     /**
      * The latency of reads or writes, without rejected writes. The percentiles cover the last

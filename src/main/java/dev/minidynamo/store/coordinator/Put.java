@@ -34,9 +34,6 @@ import java.util.function.Consumer;
  */
 sealed class Put permits SiblingPut {
 
-    /** How often a write asks for a version again. It waits for a write to disk, or a heartbeat. */
-    private static final long VERSION_RETRY_MILLIS = 10;
-
     final Key key;
 
     /** The value to write, or null for a delete. */
@@ -125,42 +122,11 @@ sealed class Put permits SiblingPut {
         } else if (cell != null) {
             sendToReplicas(cell);
         } else {
-            assignVersion();
+            new VersionAssignment(options, versionSource, runner)
+                    .run(
+                            version -> sendToReplicas(newCell(version, versionSource.nowMillis())),
+                            this::reject);
         }
-    }
-
-    /**
-     * Waits until this node may assign a version; see {@link VersionSource}.
-     *
-     * <p>The client's deadline is compared with the version, because the node can be paused at any
-     * moment before. Example: a write of a waits at the paused n1. Its client repeats it at n2
-     * after the deadline, and then writes b. If n1 gave a its version now, a would win.
-     */
-    private void assignVersion() {
-        String refusal = versionSource.refusal();
-        if (refusal != null) {
-            reject(refusal);
-        } else if (runner.deadline().hasPassed()) {
-            reject(
-                    "this node does not yet know the other nodes' clocks, or has yet to store a"
-                            + " bound for its timestamps; both take a few seconds after a start");
-        } else {
-            Version version = versionSource.next();
-            if (version == null) {
-                runner.retryAfter(VERSION_RETRY_MILLIS, this::assignVersion);
-            } else if (options.hasDeadline() && lateMillis(version) > 0) {
-                reject("its deadline passed " + lateMillis(version) + " ms ago");
-            } else {
-                sendToReplicas(newCell(version, versionSource.nowMillis()));
-            }
-        }
-    }
-
-    /**
-     * If this node's clock is behind, its version can be too, so the cluster's time also counts.
-     */
-    private long lateMillis(Version version) {
-        return Math.max(version.wallMillis(), versionSource.nowMillis()) - options.deadlineMillis();
     }
 
     /** Returns the cell to store; the time to live of its value begins at {@code nowMillis}. */

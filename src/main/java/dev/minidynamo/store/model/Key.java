@@ -44,7 +44,13 @@ public final class Key implements Comparable<Key> {
 
     /** Returns the key's position on the ring, an unsigned 64-bit number. */
     public long token() {
-        return Bytes.hash(bytes, 0, bytes.length);
+        long hash = Bytes.hash(bytes, 0, bytes.length);
+        return HiddenKey.roleOf(this) == null ? hash : HiddenKey.tokenOf(this, hash);
+    }
+
+    /** Whether this is a {@link HiddenKey}, which clients must not see among their own keys. */
+    public boolean isHidden() {
+        return HiddenKey.hasReservedPrefix(this);
     }
 
     public boolean startsWith(byte[] prefix) {
@@ -69,10 +75,15 @@ public final class Key implements Comparable<Key> {
 
     /**
      * Returns the key as UTF-8 text. If the text has a backslash or anything that is not printable,
-     * every backslash and every byte other than printable ASCII is shown as {@code \xHH}.
+     * every backslash and every byte other than printable ASCII is shown as {@code \xHH}. A hidden
+     * key is shown by its role, as in "ballot of seat".
      */
     @Override
     public String toString() {
+        HiddenKey role = HiddenKey.roleOf(this);
+        if (role != null) {
+            return role.word() + " of " + HiddenKey.clientKeyOf(this);
+        }
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.chars().noneMatch(c -> Character.isISOControl(c) || c == 0xFFFD || c == '\\')) {
             return text;

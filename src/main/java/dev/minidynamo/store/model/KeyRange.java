@@ -3,6 +3,7 @@ package dev.minidynamo.store.model;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The keys between two bounds, in the order of {@link Key}. The bounds need not be keys. A prefix
@@ -39,6 +40,15 @@ public record KeyRange(byte[] start, byte @Nullable [] end) {
     /** Returns the part of this range after a key. */
     public KeyRange after(Key key) {
         return from(Arrays.copyOf(key.bytes(), key.bytes().length + 1));
+    }
+
+    /** Returns this range without a beginning or an end that lies in another, bounded range. */
+    public KeyRange trim(KeyRange other) {
+        byte[] otherEnd = Objects.requireNonNull(other.end);
+        if (Bytes.compare(start, other.start) >= 0) {
+            return from(otherEnd);
+        }
+        return end != null && Bytes.compare(end, otherEnd) <= 0 ? before(other.start) : this;
     }
 
     public boolean contains(Key key) {

@@ -59,14 +59,18 @@ public final class StoreQueries {
     }
 
     /**
-     * Returns a page of the cells that were deleted or expired before {@code deadBeforeMillis}.
+     * Returns a page of the clients' keys that were deleted or expired before {@code
+     * deadBeforeMillis}.
      *
      * @param fromLeaf 0 for the first page, then the {@link IndexEntryPage#nextLeaf} of the last
      *     page
      * @param limit the approximate number of entries; a leaf is never split between pages
      */
     public IndexEntryPage tombstones(long deadBeforeMillis, int fromLeaf, int limit) {
-        return cells.deadEntries(deadBeforeMillis, fromLeaf, limit);
+        return index.page(
+                slot -> slot.deadSinceMillis() < deadBeforeMillis && !slot.hidden(),
+                fromLeaf,
+                limit);
     }
 
     /**
@@ -111,6 +115,11 @@ public final class StoreQueries {
                             index, slot -> partitions.get(Ring.partitionOf(slot.token()))));
         }
         new TransitScan(scheduler, sources, request).run(done);
+    }
+
+    /** Finds one page of the hidden keys of a range for which this store has a value. */
+    public void scanHidden(Request.ListKeys request, Consumer<Reply.Page> done) {
+        KeyRangeScan.ofHiddenKeys(scheduler, index, request, expiryMillis.getAsLong()).run(done);
     }
 
     /** Counts the keys by folder; see {@link KeyFolderCounter#count}. */

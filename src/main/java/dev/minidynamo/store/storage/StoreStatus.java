@@ -12,7 +12,9 @@ import java.util.Objects;
 /**
  * Figures of a store, for {@code /debug/persist} and the metrics.
  *
- * @param keys the number of index entries, tombstones and expired values included
+ * @param keys the number of clients' keys, tombstones and expired values included
+ * @param hiddenKeys the number of ballots and proposals, which the other numbers of keys leave out;
+ *     0 from older nodes
  * @param indexBytes the memory that all keys take, those of hints included
  * @param deadIndexBytes the part of this memory that tombstones and expired values take; 0 from
  *     older nodes
@@ -23,6 +25,7 @@ public record StoreStatus(
         long keys,
         long liveKeys,
         long tombstones,
+        long hiddenKeys,
         long indexBytes,
         long indexBytesMost,
         long deadIndexBytes,

@@ -205,8 +205,9 @@ final class TombstoneRemoval {
     private static String objection(Reply reply) {
         return switch (reply) {
             case Reply.Confirmed _ ->
-                    " has not confirmed: it lacks the delete, holds something older or a hint"
-                            + " for it, or is reading the key";
+                    " has not confirmed: it lacks the delete, holds something older or a hint for"
+                        + " it, or is reading the key, or has yet to remove the key's ballot and"
+                        + " proposal";
             case Reply.Failed failed -> " did not answer: " + failed.failure();
             case Reply.Refused refused -> " refused: " + refused.reason();
             default -> " gave an unusable answer";

@@ -6,6 +6,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.ConditionSupport;
 import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.storage.StoreOptions;
 
@@ -74,6 +75,9 @@ public final class SimNode {
     /** False to imitate a release that removes nothing early. */
     boolean sendsDeadEntryCost = true;
 
+    /** False to imitate a release that has no conditional writes. */
+    boolean sendsConditionSupport = true;
+
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
@@ -95,7 +99,8 @@ public final class SimNode {
         return header.with(
                 sendsHorizon ? header.horizon() : null,
                 sendsHorizon && sendsDeadEntryCost ? header.deadEntryCost() : DeadEntryCost.UNKNOWN,
-                sendsHorizon && sendsDeadEntryCost && header.full());
+                sendsHorizon && sendsDeadEntryCost && header.full(),
+                sendsConditionSupport ? header.conditionSupport() : ConditionSupport.NONE);
     }
 
     /** Adds the fields that travel beside a batch. A release that sends no cost reads none. */
@@ -103,7 +108,8 @@ public final class SimNode {
         return decoded.with(
                 sent.horizon(),
                 sendsDeadEntryCost ? sent.deadEntryCost() : DeadEntryCost.UNKNOWN,
-                sendsDeadEntryCost && sent.full());
+                sendsDeadEntryCost && sent.full(),
+                sent.conditionSupport());
     }
 
     /** Returns the node if it is running and ready, or else null. */

@@ -112,8 +112,8 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
     }
 
     @Test
-    void aConditionalWriteIsRefusedInsteadOfIgnored() throws IOException {
+    void aConditionOfAWriteIsNotIgnored() throws IOException {
         assertThat(send("PUT", "/kv/c", "If-Match: \"1\"\r\n", new byte[1]).status())
-                .isEqualTo(400);
+                .isEqualTo(412);
     }
 }

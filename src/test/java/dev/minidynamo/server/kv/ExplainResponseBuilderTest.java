@@ -49,6 +49,7 @@ class ExplainResponseBuilderTest {
                         KeyRequest.Kind.GET,
                         Key.utf8("cart/a"),
                         new OperationOptions(1, QuorumMode.SLOPPY, 1_000),
+                        null,
                         true,
                         "",
                         0,

@@ -18,6 +18,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -120,12 +121,14 @@ final class ListMutants {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            NodeContext nodeContext, VersionSource versionSource) {
+                            NodeContext nodeContext,
+                            VersionSource versionSource,
+                            ConditionSupporters supporters) {
                         Transport aligning =
                                 new AligningTransport(
                                         nodeContext.transport(), nodeContext.ring(), seen);
                         return super.quorumCoordinator(
-                                nodeContext.withTransport(aligning), versionSource);
+                                nodeContext.withTransport(aligning), versionSource, supporters);
                     }
                 };
     }

@@ -21,6 +21,7 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -210,9 +211,11 @@ final class MutantSeams {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            NodeContext nodeContext, VersionSource versionSource) {
+                            NodeContext nodeContext,
+                            VersionSource versionSource,
+                            ConditionSupporters supporters) {
                         return change.wrap(
-                                super.quorumCoordinator(nodeContext, versionSource),
+                                super.quorumCoordinator(nodeContext, versionSource, supporters),
                                 new ForwardingCoordinator.Parts(
                                         options,
                                         environment,

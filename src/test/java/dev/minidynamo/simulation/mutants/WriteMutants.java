@@ -171,6 +171,10 @@ final class WriteMutants {
             case WriteOutcome.Written o -> new WriteOutcome.Written(o.version(), rounds);
             case WriteOutcome.Rejected o ->
                     new WriteOutcome.Rejected(o.why(), o.live(), o.needed(), rounds);
+            case WriteOutcome.ConditionFailed o ->
+                    new WriteOutcome.ConditionFailed(o.current(), rounds);
+            case WriteOutcome.Unsettled o ->
+                    new WriteOutcome.Unsettled(o.why(), o.needed(), rounds);
             case WriteOutcome.Conflict o -> new WriteOutcome.Conflict(o.why(), rounds);
             case WriteOutcome.Indeterminate o ->
                     new WriteOutcome.Indeterminate(o.acks(), o.needed(), o.repeatWith(), rounds);

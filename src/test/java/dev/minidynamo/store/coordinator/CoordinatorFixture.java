@@ -82,6 +82,7 @@ public final class CoordinatorFixture implements Transport {
                                 this,
                                 failureDetector(clock)),
                         versionSource(new ExactVersionSource(order.getLast(), clock)),
+                        _ -> true,
                         new SplittableRandom(1),
                         CoordinatorOptions.of(64 << 20));
     }

@@ -96,6 +96,10 @@ public final class SimNodeTools {
         node.sendsDeadEntryCost = sends;
     }
 
+    public static void setSendsConditionSupport(SimNode node, boolean sends) {
+        node.sendsConditionSupport = sends;
+    }
+
     /** Whether these bytes are synced, in a file whose path begins with {@code prefix}. */
     public static boolean durablyHolds(SimDisk disk, String prefix, byte[] bytes) {
         return disk

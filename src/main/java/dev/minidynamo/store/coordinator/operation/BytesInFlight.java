@@ -33,6 +33,11 @@ public final class BytesInFlight {
 
         private long bytes;
 
+        /**
+         * The bytes that stay when the request begins again; they are not part of {@link #bytes}.
+         */
+        private long lastingBytes;
+
         public boolean isEmpty() {
             return bytes == 0;
         }
@@ -72,8 +77,23 @@ public final class BytesInFlight {
             return true;
         }
 
-        public void release() {
+        /**
+         * Adds bytes that {@link #releaseAttempt} keeps, and that {@link #tryAdd} does not count as
+         * a held value.
+         */
+        public void addUntilRelease(long valueBytes) {
+            lastingBytes += valueBytes;
+            total += valueBytes;
+        }
+
+        /** Releases the values that were read, for a request that begins again. */
+        public void releaseAttempt() {
             add(-bytes);
+        }
+
+        public void release() {
+            releaseAttempt();
+            addUntilRelease(-lastingBytes);
         }
     }
 }

@@ -1,6 +1,9 @@
 package dev.minidynamo.store.coordinator.operation;
 
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.protocol.Reply;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -12,8 +15,22 @@ import java.util.List;
  * @param stored the answers of the replicas that were asked to store the cell. {@link Round#NONE}
  *     for a write that failed earlier, and for a read unless it had to store the newest value on
  *     more replicas
+ * @param steps all rounds of the last attempt of a conditional write, in their order; empty for
+ *     other requests
  */
-public record ReplicaAnswersReport(boolean strict, Round asked, Round stored) {
+public record ReplicaAnswersReport(boolean strict, Round asked, Round stored, List<Step> steps) {
+
+    public ReplicaAnswersReport(boolean strict, Round asked, Round stored) {
+        this(strict, asked, stored, List.of());
+    }
+
+    /**
+     * A round of a conditional write.
+     *
+     * @param subject the hidden key that the round was about, or null for the client's key
+     * @param stores whether the replicas were asked to store a cell, rather than for their copies
+     */
+    public record Step(@Nullable HiddenKey subject, boolean stores, Round round) {}
 
     /** One round, with the number of answers that it needed. */
     public record Round(int required, List<ReplicaAnswer> replicas) {

@@ -37,6 +37,20 @@ public sealed interface WriteOutcome {
     record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {}
 
     /**
+     * The condition of the write is false. The write was not stored, and will never appear.
+     *
+     * @param current the version of the key's value, or null if the key has no value
+     */
+    record ConditionFailed(@Nullable Version current, ReplicaAnswersReport rounds)
+            implements WriteOutcome {}
+
+    /**
+     * A conditional write was proposed, but its coordinator could not finish it or find out whether
+     * another one has. It may have taken effect, or may do so later.
+     */
+    record Unsettled(String why, int needed, ReplicaAnswersReport rounds) implements WriteOutcome {}
+
+    /**
      * Fewer than W replicas acknowledged the write, and it may appear later. {@code repeatWith} is
      * the context for repeating the write, or null if none is needed.
      */

@@ -2,6 +2,7 @@ package dev.minidynamo.store.storage.index;
 
 import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.Siblings;
@@ -335,6 +336,11 @@ public final class IndexBucket {
         int compareKey(byte[] bound) {
             int from = bucket.keyAt(index) + LENGTH_BYTES;
             return Bytes.compare(bucket.keys, from, from + bucket.keyLength(index), bound);
+        }
+
+        /** See {@link Key#isHidden}. */
+        public boolean hidden() {
+            return keyStartsWith(HiddenKey.RESERVED.start());
         }
 
         boolean isIn(KeyRange range) {

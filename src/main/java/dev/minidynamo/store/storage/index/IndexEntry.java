@@ -27,8 +27,16 @@ public record IndexEntry(
 
     /**
      * Whether the cell, or one of the siblings in it, may be older than a delete with this version.
+     * A delete also hides a value of its own version, which is how a proposal is cleared.
      */
     public boolean mayBeHiddenBy(Version delete) {
-        return LastWriteWinsRule.compare(delete, version) > 0 || (siblings && !tombstone);
+        return LastWriteWinsRule.compare(delete, version) > 0
+                || (siblings && !tombstone)
+                || (isPermanent() && version.equals(delete));
+    }
+
+    /** Whether the cell has a value that never expires. */
+    public boolean isPermanent() {
+        return deadSinceMillis == Long.MAX_VALUE;
     }
 }

@@ -101,7 +101,7 @@ final class KeyFolderScan {
         int work = bucket.count * 4;
         for (int i = 0; i < bucket.count; i++) {
             Slot slot = new Slot(bucket, i);
-            if (slot.keyStartsWith(prefix) && hasValue(slot)) {
+            if (slot.keyStartsWith(prefix) && !slot.hidden() && hasValue(slot)) {
                 String key = slot.keyText();
                 work += key.length();
                 if (matcher.test(key)) {

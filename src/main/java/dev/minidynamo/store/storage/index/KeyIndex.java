@@ -66,6 +66,14 @@ public final class KeyIndex {
     private long entries;
     private EntryTotals tombstones = EntryTotals.NONE;
 
+    /** The number of hidden keys among the {@link #entries}, and among the {@link #tombstones}. */
+    private long hiddenEntries;
+
+    private long hiddenTombstones;
+
+    /** Ballots are dead from the start, so they need no place among the {@link #expiries}. */
+    private EntryTotals ballots = EntryTotals.NONE;
+
     /** The total size of the log records that the index points at. */
     private long liveBytes;
 
@@ -141,14 +149,23 @@ public final class KeyIndex {
         return liveBytesBySegment.getOrDefault(segment, 0L);
     }
 
-    /** Returns the number of entries with a value that has not expired. */
-    public long liveKeys(long wallMillis) {
-        return entries - dead(wallMillis).entries();
+    public long hiddenEntries() {
+        return hiddenEntries;
     }
 
-    /** Returns the totals of the tombstones and the expired values. */
+    /** Returns the number of tombstones, without those of hidden keys. */
+    public long deletedKeys() {
+        return tombstones.entries() - hiddenTombstones;
+    }
+
+    /** Returns the number of clients' keys with a value that has not expired. */
+    public long liveKeys(long wallMillis) {
+        return entries - hiddenEntries - deletedKeys() - expiries.passed(wallMillis).entries();
+    }
+
+    /** Returns the totals of the tombstones, the expired values and the ballots. */
     public EntryTotals dead(long wallMillis) {
-        return tombstones.plus(expiries.passed(wallMillis), 1);
+        return tombstones.plus(expiries.passed(wallMillis), 1).plus(ballots, 1);
     }
 
     /** Returns the share of {@link #bytes()} that some entries take. */
@@ -181,7 +198,7 @@ public final class KeyIndex {
         }
     }
 
-    /** Sets the listener that gets the key of each new cell. */
+    /** Sets the listener that gets the key of each new cell, unless the key is hidden. */
     public void onPut(Consumer<Key> listener) {
         putListener = listener;
     }
@@ -335,7 +352,9 @@ public final class KeyIndex {
         count(slot, 1);
         updateOrder(slot, isNew, wasTombstone, deadSinceBefore);
         notifyListeners(leaf, before, slot.hash());
-        putListener.accept(record.key());
+        if (!record.key().isHidden()) {
+            putListener.accept(record.key());
+        }
     }
 
     private void updateOrder(Slot slot, boolean isNew, boolean wasTombstone, long deadSinceBefore) {
@@ -368,8 +387,13 @@ public final class KeyIndex {
     private void count(Slot slot, int sign) {
         entries += sign;
         entryBytes += (long) sign * slot.bytes();
+        boolean hidden = slot.hidden();
+        hiddenEntries += hidden ? sign : 0;
         if (slot.tombstone()) {
             tombstones = tombstones.plus(slot.totals(), sign);
+            hiddenTombstones += hidden ? sign : 0;
+        } else if (slot.expires() && hidden) {
+            ballots = ballots.plus(slot.totals(), sign);
         } else if (slot.expires()) {
             expiries.count(slot.deadSinceMillis(), slot.totals(), sign);
         }

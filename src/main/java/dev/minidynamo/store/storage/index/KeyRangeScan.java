@@ -1,5 +1,6 @@
 package dev.minidynamo.store.storage.index;
 
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.ports.Scheduler;
@@ -22,6 +23,8 @@ import java.util.function.Function;
  * <p>The scan goes through the range in parts of one block of the {@link KeyOrder}, and lets other
  * tasks of the event loop run in between. It reads a part in all logs at once, so that a cell which
  * moves from one log to another is not missed.
+ *
+ * <p>It leaves out hidden keys, unless it was created by {@link #ofHiddenKeys}.
  */
 public final class KeyRangeScan {
 
@@ -38,6 +41,7 @@ public final class KeyRangeScan {
     private final long nowMillis;
     private final List<Reply.PageEntry> page = new ArrayList<>();
 
+    private boolean findsHiddenKeys;
     private KeyRange remaining;
     private int keyBytes;
 
@@ -64,6 +68,14 @@ public final class KeyRangeScan {
         this.request = request;
         this.nowMillis = nowMillis;
         this.remaining = request.range();
+    }
+
+    /** Returns a scan for a range of hidden keys. */
+    public static KeyRangeScan ofHiddenKeys(
+            Scheduler scheduler, KeyIndex index, Request.ListKeys request, long nowMillis) {
+        KeyRangeScan scan = new KeyRangeScan(scheduler, List.of(index), request, nowMillis);
+        scan.findsHiddenKeys = true;
+        return scan;
     }
 
     public void run(Consumer<Reply.Page> done) {
@@ -95,6 +107,9 @@ public final class KeyRangeScan {
                 request.reverse() || end == null
                         ? remaining.before(part.start())
                         : remaining.from(end);
+        if (!findsHiddenKeys) {
+            remaining = remaining.trim(HiddenKey.RESERVED);
+        }
         return part;
     }
 
@@ -103,6 +118,7 @@ public final class KeyRangeScan {
         for (KeyOrder order : orders) {
             order.alive(part, nowMillis).forEach(slot -> keys.add(slot.key()));
         }
+        keys.removeIf(key -> key.isHidden() != findsHiddenKeys);
         return keys;
     }
 

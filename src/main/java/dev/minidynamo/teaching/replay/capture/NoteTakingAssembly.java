@@ -9,6 +9,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 
 import java.util.List;
@@ -65,8 +66,8 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     @Override
     public QuorumCoordinator quorumCoordinator(
-            NodeContext nodeContext, VersionSource versionSource) {
-        QuorumCoordinator plain = super.quorumCoordinator(nodeContext, versionSource);
+            NodeContext nodeContext, VersionSource versionSource, ConditionSupporters supporters) {
+        QuorumCoordinator plain = super.quorumCoordinator(nodeContext, versionSource, supporters);
         return new NoteTakingCoordinator(
                 plain, buffer, () -> noteRingAndFaults(nodeContext.ring()));
     }

@@ -1,0 +1,167 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
+import dev.minidynamo.store.coordinator.operation.VoteCount;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The reads and writes of one attempt of a {@link ConditionalPut}, on a key and its hidden keys.
+ * They are the rounds of strict requests, so each of the three keys behaves as one copy, even if
+ * the ring changes or a disk is lost (P5).
+ */
+final class StrictRounds {
+
+    /**
+     * The result of a read.
+     *
+     * @param newest the newest cell when the answers became a quorum, or null if there was none
+     * @param round tells a later write which owners count; see {@link WriteRound}
+     */
+    record Copies(Key key, @Nullable Cell newest, ReadRound round) {
+
+        @Nullable Version version() {
+            return newest == null ? null : newest.version();
+        }
+
+        boolean isOlderThan(Version other) {
+            return newest == null || other.isNewerThan(newest.version());
+        }
+    }
+
+    private record StartedRound(Key key, RequestRound round) {
+
+        ReplicaAnswersReport.Step report() {
+            return new ReplicaAnswersReport.Step(
+                    HiddenKey.roleOf(key), round instanceof WriteRound, round.report());
+        }
+    }
+
+    private final Key key;
+    private final ReplicaSelector replicas;
+    private final RequiredQuorums quorums;
+    private final RoundRunner runner;
+    private final Consumer<String> onFailure;
+    private final List<StartedRound> started = new ArrayList<>();
+
+    /**
+     * @param onFailure gets the reason if a round fails; the round's next step is then left out
+     */
+    StrictRounds(
+            Key key,
+            OperationOptions options,
+            ReplicaSelector replicas,
+            RoundRunner runner,
+            Consumer<String> onFailure) {
+        this.key = key;
+        this.replicas = replicas;
+        this.quorums =
+                RequiredQuorums.ofWrite(options, replicas.config(), replicas.keepsSiblings());
+        this.runner = runner;
+        this.onFailure = onFailure;
+    }
+
+    ReplicaSelector replicas() {
+        return replicas;
+    }
+
+    /**
+     * Reads the client's key with write-back, so that no later strict read finds anything older.
+     */
+    void readKey(Consumer<Copies> next) {
+        read(
+                key,
+                Math.max(quorums.r(), quorums.w()),
+                copies -> writeBack(copies, () -> next.accept(copies)));
+    }
+
+    /** Reads a hidden key. The result is at least as new as each cell that W owners have stored. */
+    void read(HiddenKey role, Consumer<Copies> next) {
+        read(role.of(key), quorums.r(), next);
+    }
+
+    private void read(Key asked, int neededIfMissing, Consumer<Copies> next) {
+        ReadRound round = ReadRound.ofValues(asked, replicas, quorums.r(), neededIfMissing);
+        started.add(new StartedRound(asked, round));
+        runner.run(
+                round,
+                () -> next.accept(new Copies(asked, round.newest(), round)),
+                () -> onFailure.accept(round.whyFailed()));
+    }
+
+    private void writeBack(Copies read, Runnable next) {
+        WriteRound round =
+                read.newest == null
+                        ? null
+                        : newWriteRound(read, read.newest, Request.Cause.READ_REPAIR);
+        if (round == null || round.state() == VoteCount.State.REACHED) {
+            next.run();
+        } else {
+            run(round, next);
+        }
+    }
+
+    /** Stores a cell on W owners of a key that this attempt has read. */
+    void store(Copies read, Cell cell, Runnable next) {
+        run(newWriteRound(read, cell, Request.Cause.CLIENT), next);
+    }
+
+    private WriteRound newWriteRound(Copies read, Cell cell, Request.Cause cause) {
+        return new WriteRound(
+                new Request.Write(read.key, cell, cause, null), replicas, quorums.w(), read.round);
+    }
+
+    private void run(WriteRound round, Runnable next) {
+        started.add(new StartedRound(round.write.key(), round));
+        runner.run(round, next, () -> onFailure.accept(whyFailed(round)));
+    }
+
+    private String whyFailed(WriteRound round) {
+        HiddenKey role = HiddenKey.roleOf(round.write.key());
+        return "too few replicas have stored the "
+                + (role == null ? "key" : role.word())
+                + " ("
+                + round.filled()
+                + " acknowledged, W="
+                + quorums.w()
+                + ")";
+    }
+
+    // ---- what the replicas answered
+
+    /** Whether an owner has answered the last round that it holds a newer cell. */
+    boolean wasSuperseded() {
+        return started.getLast().round.participants.stream()
+                .anyMatch(node -> node.answer == ReplicaAnswer.Kind.SUPERSEDED);
+    }
+
+    /** Whether the last round was a write for which an owner had no space. */
+    boolean hasFullDisk() {
+        return started.getLast().round instanceof WriteRound write && write.hasFullDisk();
+    }
+
+    /** Reports all rounds so far. The last round stands for the answers to the whole request. */
+    ReplicaAnswersReport report() {
+        if (started.isEmpty()) {
+            return RequestRound.reportAll(quorums.strict(), replicas, null, null);
+        }
+        List<ReplicaAnswersReport.Step> steps = started.stream().map(StartedRound::report).toList();
+        ReplicaAnswersReport.Step last = steps.getLast();
+        return last.stores()
+                ? new ReplicaAnswersReport(
+                        quorums.strict(), steps.getFirst().round(), last.round(), steps)
+                : new ReplicaAnswersReport(
+                        quorums.strict(), last.round(), ReplicaAnswersReport.Round.NONE, steps);
+    }
+}
