@@ -23,7 +23,7 @@ final class FailureDetails {
 
     private static final String REPEAT_CONDITION =
             "retry with the same condition; if the retry gets 412, read the key to see whether it"
-                + " has your value";
+                    + " has your value";
 
     private FailureDetails() {}
 
@@ -42,10 +42,10 @@ final class FailureDetails {
             case WriteOutcome.ConditionFailed failed ->
                     failed.current() == null
                             ? "the condition is false, so nothing was changed: the key has no"
-                                  + " value; to create it, send If-None-Match: * instead of"
-                                  + " If-Match"
+                                    + " value; to create it, send If-None-Match: * instead of"
+                                    + " If-Match"
                             : "the condition is false, so nothing was changed: the key has a value"
-                                  + " with the version "
+                                    + " with the version "
                                     + failed.current()
                                     + "; to change that value, read it, and send its ETag in"
                                     + " If-Match";

@@ -135,7 +135,7 @@ final class ConditionalPut {
         } else if (!older.isEmpty()) {
             fail(
                     "conditional writes need version 1.3.0 or later on every member; upgrade or"
-                        + " start the members that have not reported such a version: "
+                            + " start the members that have not reported such a version: "
                             + String.join(", ", older));
         } else {
             readKey(this::checkCondition);

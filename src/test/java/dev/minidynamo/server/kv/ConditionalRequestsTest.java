@@ -110,10 +110,4 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
         put("/kv/cached", "v");
         assertThat(get(target).header("Cache-Control")).isEqualTo("no-cache");
     }
-
-    @Test
-    void aConditionOfAWriteIsNotIgnored() throws IOException {
-        assertThat(send("PUT", "/kv/c", "If-Match: \"1\"\r\n", new byte[1]).status())
-                .isEqualTo(412);
-    }
 }

@@ -32,8 +32,8 @@ public record ConditionalWrite(Key key, @Nullable ValueToWrite value, WriteCondi
             OperationOptions options, ClusterConfig cluster, boolean keepsSiblings) {
         if (keepsSiblings) {
             return "this key keeps concurrent values, so a write of it cannot have a condition;"
-                       + " send the Dynamo-Context of your read instead, or use a key whose prefix"
-                       + " is not listed under \"siblings\" in nodes.json";
+                    + " send the Dynamo-Context of your read instead, or use a key whose prefix"
+                    + " is not listed under \"siblings\" in nodes.json";
         }
         if (options.mode() != QuorumMode.STRICT) {
             return "a write with a condition is always strict; leave out mode=sloppy";

@@ -3,6 +3,7 @@ package dev.minidynamo.store.storage.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
@@ -248,6 +249,18 @@ class KeyRangeScanTest {
             key[i] = letters[random.nextInt(letters.length)];
         }
         return Key.of(key);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aListSkipsAllHiddenKeysInOneStepAndFindsTheKeysBehindThem(boolean reverse) {
+        start(BLOCK_KEYS);
+        put(store, Key.utf8("before"), VALUE);
+        put(store, Key.of(HiddenKey.RESERVED.end()), VALUE);
+        numbered(20_000).forEach(key -> put(hints, HiddenKey.PROPOSAL.of(key), VALUE));
+
+        assertCheap(new ListKeys(KeyRange.ALL, reverse, 10), 2);
+        assertCheap(new ListKeys(HiddenKey.PROPOSAL.range(), reverse, 10), 0);
     }
 
     private static List<Key> keysWithEqualShortTokens() {
