@@ -12,6 +12,8 @@ import javax.management.ObjectName;
  * Java's optimising compiler. In a dashboard or agent it would take a third of the processor time
  * of the start, while the nodes need that time too. In an import or export it would take half.
  * Users start these processes with {@code java -jar}, so no option can switch it off.
+ *
+ * <p>The cost of running without it is that requests to the dashboard's port are slower.
  */
 public final class OptimisingCompilerSwitch {
 

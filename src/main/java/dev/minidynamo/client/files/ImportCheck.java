@@ -15,6 +15,9 @@ import java.util.List;
 /**
  * What an import would do, found by reading the whole file without storing anything.
  *
+ * <p>An import reads a file of records twice, because a wrong guess about its layout may show only
+ * in the last line. This costs time, and input from a pipe has to be copied to a temporary file.
+ *
  * @param entries the number of entries, with those that have expired or repeat a key
  * @param keys the number of different keys that it would store
  * @param summary says what the other lines would become

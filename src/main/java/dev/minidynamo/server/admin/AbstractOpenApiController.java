@@ -19,6 +19,8 @@ import java.util.Map;
  * Serves the OpenAPI description at {@code /v3/api-docs}, and a page that shows it at {@code
  * /swagger-ui.html}. The description is written by hand, because Spring cannot derive it from the
  * controller of {@code /kv}, which reads the raw request.
+ *
+ * <p>{@code ContractIT} checks the description against real responses.
  */
 public abstract class AbstractOpenApiController {
 

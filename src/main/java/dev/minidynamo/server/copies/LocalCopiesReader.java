@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 /**
  * Reads the copies and hints of a node for display. It asks no other node and changes nothing, so
  * that watching does not repair. All methods are called on the event loop; workers read the disk.
+ *
+ * <p>The cost is that the dashboard's table is up to a second behind, and that each node has to
+ * remember its last 256 changes.
  */
 final class LocalCopiesReader {
 

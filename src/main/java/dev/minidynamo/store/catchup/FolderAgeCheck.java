@@ -23,6 +23,8 @@ import java.util.List;
  * <p>The figure adds 12 bytes to each message. A starting node waits until every peer has answered
  * or refuses connections. It waits for at most ten seconds, or three if most peers have answered.
  * After three seconds, it serves sloppy reads in any case.
+ *
+ * <p>If all nodes restart together, they all forget the figures, and this check finds nothing.
  */
 final class FolderAgeCheck {
 

@@ -23,6 +23,9 @@ import java.util.List;
  * "milk". A client that has read both values then writes "cake", which continues the chain of
  * "milk".
  *
+ * <p>Chains let any node coordinate a write. The cost is that each concurrent write without a read
+ * adds 15 bytes to the vector, until {@code VectorPruner} drops the entry.
+ *
  * @param firstNumber the {@link Version#incarnation} of the first chain; the others follow
  * @param begun how many chains have been begun, including forgotten ones
  * @param all the chains that may be continued later, the oldest first
