@@ -104,9 +104,17 @@ public final class KeyClient {
      * {@code indeterminate} if any of its attempts may have been stored.
      */
     public ServerAnswer send(KeyLine line, KeyQuery query) {
+        return send(line, query, null);
+    }
+
+    /**
+     * Sends a request with a condition, if one is given. The status 412 alone does not prove that
+     * the write has had no effect; see {@link ServerAnswer#conditionFailed}.
+     */
+    public ServerAnswer send(KeyLine line, KeyQuery query, @Nullable ConditionHeader condition) {
         AtomicReference<KeyLine> next = new AtomicReference<>(line);
         return failover.untilDone(server -> {
-            Attempt attempt = attempt(server, Objects.requireNonNull(next.get()), query);
+            Attempt attempt = attempt(server, Objects.requireNonNull(next.get()), query, condition);
             ServerAnswer answer = attempt.answer();
             if (answer == null || answer.status() == 413) { // A proxy may refuse the size.
                 return attempt;
@@ -131,7 +139,9 @@ public final class KeyClient {
         });
     }
 
-    private Attempt attempt(Server server, KeyLine line, KeyQuery query) throws IOException {
+    private Attempt attempt(
+            Server server, KeyLine line, KeyQuery query, @Nullable ConditionHeader condition)
+            throws IOException {
         List<String> forms = List.of(query.pathOf(line), query.olderPathOf(line, nowMillis()));
         if (line.action() == KeyLine.Action.GET) {
             return read(server, forms);
@@ -148,6 +158,9 @@ public final class KeyClient {
                 deadline -> {
                     Map<String, String> headers = new LinkedHashMap<>(deadline);
                     headers.put(KeyHeaders.CONTEXT, line.context());
+                    if (condition != null) {
+                        headers.put(condition.name(), condition.value());
+                    }
                     return inKnownForm(
                             server,
                             forms,

@@ -33,6 +33,11 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** A proxy refuses with a page of HTML. */
     private static final Pattern PAGE_TITLE = Pattern.compile("<title>([^<]+)</title>");
 
+    /**
+     * Only these words distinguish the 400 with which a release before 1.3.0 refuses a condition.
+     */
+    private static final String OLD_REFUSAL_OF_CONDITIONS = "conditional writes are not ";
+
     public ServerAnswer(Server server, NodeClient.Response http) {
         this(server, http, false);
     }
@@ -73,6 +78,11 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                 : outcome == RequestOutcome.INDETERMINATE;
     }
 
+    /** Whether the condition of a write is false, and none of its attempts can have been stored. */
+    public boolean conditionFailed() {
+        return status() == 412 && !mayBeStored();
+    }
+
     /** Returns the context of a cart, or an empty text. */
     public String context() {
         return Objects.requireNonNullElse(http.header(KeyHeaders.CONTEXT), "");
@@ -109,9 +119,16 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                 json() instanceof ObjectNode given ? given : JsonMapping.MAPPER.createObjectNode();
         problem.put("outcome", RequestOutcome.INDETERMINATE.word());
         if (byEarlierAttempt) {
-            problem.put(
-                    "detail",
-                    "an earlier attempt may have been stored; the last one failed: " + reason());
+            String detail =
+                    "an earlier attempt may have been stored"
+                            + (status() == 412
+                                    ? ", and may itself have made the condition false; read the key"
+                                          + " to see whether the write has taken effect"
+                                    : "; the last one failed: " + reason());
+            problem.put("detail", detail);
+            if (status() == 412 && problem.has("why")) { // with explain=true
+                problem.put("why", detail);
+            }
         }
         byte[] body = JsonMapping.MAPPER.writeValueAsBytes(problem);
         return new ServerAnswer(
@@ -120,6 +137,13 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
+        if (status() == 400 && reason().startsWith(OLD_REFUSAL_OF_CONDITIONS)) {
+            return new ClientException(
+                    ClientException.Kind.FAILED,
+                    server.name()
+                            + " runs a release without conditional writes; upgrade every member to"
+                            + " version 1.3.0 or later");
+        }
         boolean limitCanRise =
                 json().path("maxValueBytes").asInt(Integer.MAX_VALUE) < KeyLimits.MAX_VALUE_BYTES;
         String advice = limitCanRise ? ". To raise it, set max-value-bytes on every node" : "";

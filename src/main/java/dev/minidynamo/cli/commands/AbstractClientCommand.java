@@ -48,6 +48,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     /** The exit status if no server could be reached. */
     static final int UNREACHABLE = 3;
 
+    /** The exit status if a write has changed nothing because its condition is false. */
+    static final int CONDITION_FAILED = 4;
+
     @Option(names = "--json", description = "Print the result as JSON.")
     boolean json;
 
@@ -260,7 +263,11 @@ abstract class AbstractClientCommand implements Callable<Integer> {
 
     /** Reports a server's error answer, and returns the exit status. */
     final int reportRefusal(ServerAnswer response) {
-        CommandException refusal = toCommandException(response.refusal());
+        return reportRefusal(response, toCommandException(response.refusal()));
+    }
+
+    /** Reports an error answer with a sentence and an exit status of the command's own. */
+    final int reportRefusal(ServerAnswer response, CommandException refusal) {
         if (json) {
             ObjectNode failure =
                     newJsonObject()

@@ -2,10 +2,14 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Mixin;
 
@@ -38,10 +42,14 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     }
 
     final ServerAnswer send(KeyLine line, KeyQuery query) {
+        return send(line, query, null);
+    }
+
+    final ServerAnswer send(KeyLine line, KeyQuery query, @Nullable ConditionHeader condition) {
         KeyClient nodes =
                 line.action() == KeyLine.Action.GET ? client.readingClient() : client.client();
         try {
-            return nodes.send(line, mode.addTo(query));
+            return nodes.send(line, mode.addTo(query), condition);
         } finally {
             printWarningsOf(nodes);
         }
@@ -49,6 +57,13 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
 
     /** Reports the result of a write, and returns the exit status. */
     final int reportWrite(ServerAnswer response, String verb) {
+        if (response.conditionFailed()) {
+            String tag = response.header("ETag");
+            String sentence =
+                    "the condition is false, so nothing was changed: the key has "
+                            + (tag == null ? "no value." : "a value with the version " + tag + ".");
+            return reportRefusal(response, new CommandException(CONDITION_FAILED, sentence));
+        }
         if (!response.ok()) {
             int status = reportRefusal(response);
             if (!json && !response.context().isEmpty()) { // the user cannot see the header

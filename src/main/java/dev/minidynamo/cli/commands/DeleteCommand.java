@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.ValueTextDecoder;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
@@ -48,6 +49,14 @@ public final class DeleteCommand extends AbstractKeyCommand {
     private @Nullable String context;
 
     @Option(
+            names = "--if-match",
+            paramLabel = "TAG",
+            description =
+                    "Delete only if the key's value has this version, which get --json prints; *"
+                        + " means any value. Otherwise the exit status is 4.")
+    private @Nullable String ifMatch;
+
+    @Option(
             names = "--prefix",
             paramLabel = "TEXT",
             description = "Delete all keys that begin with this text, instead of KEY.")
@@ -73,12 +82,14 @@ public final class DeleteCommand extends AbstractKeyCommand {
             throw new CommandException("delete needs one of KEY, --prefix=TEXT and --all.");
         }
         if (key != null) {
+            ConditionHeader condition = ifMatch == null ? null : ConditionHeader.ifMatch(ifMatch);
             KeyLine delete = KeyLine.delete(listedKey(key)).replacing(context);
-            return reportWrite(send(delete, KeyQuery.NONE.w(w)), "deleted");
+            return reportWrite(send(delete, KeyQuery.NONE.w(w), condition), "deleted");
         }
-        if (context != null) {
+        if (context != null || ifMatch != null) {
             throw new CommandException(
-                    "--context applies to a single KEY; leave it out with --prefix or --all.");
+                    (context != null ? "--context" : "--if-match")
+                            + " applies to a single KEY; leave it out with --prefix or --all.");
         }
         if ("".equals(prefix)) { // probably a variable that is not set
             throw new CommandException("the prefix is empty; to delete all keys, use --all.");

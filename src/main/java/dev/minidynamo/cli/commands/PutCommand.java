@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.server.config.CommandException;
 
@@ -49,6 +50,19 @@ public final class PutCommand extends AbstractKeyCommand {
                             + " read.")
     private @Nullable String context;
 
+    @Option(
+            names = "--if-match",
+            paramLabel = "TAG",
+            description =
+                    "Store only if the key's value has this version, which get --json prints; *"
+                        + " means any value. Otherwise the exit status is 4.")
+    private @Nullable String ifMatch;
+
+    @Option(
+            names = "--if-absent",
+            description = "Store only if the key has no value. Otherwise the exit status is 4.")
+    private boolean ifAbsent;
+
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     private String key = "";
 
@@ -57,8 +71,20 @@ public final class PutCommand extends AbstractKeyCommand {
 
     @Override
     int run() {
+        ConditionHeader condition = condition();
         KeyLine put = KeyLine.put(utf8(key), body(), contentType).replacing(context);
-        return reportWrite(send(put, KeyQuery.NONE.w(w).ttl(ttl)), "stored");
+        return reportWrite(send(put, KeyQuery.NONE.w(w).ttl(ttl), condition), "stored");
+    }
+
+    private @Nullable ConditionHeader condition() {
+        if (ifMatch == null) {
+            return ifAbsent ? ConditionHeader.IF_ABSENT : null;
+        }
+        if (ifAbsent) {
+            throw new CommandException(
+                    "--if-match and --if-absent exclude each other; leave out one of them.");
+        }
+        return ConditionHeader.ifMatch(ifMatch);
     }
 
     private byte[] body() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.api.JsonLineReader;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeySource;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
@@ -119,6 +120,23 @@ class UnansweredWritesTest {
         for (UnreliableProxy.Write write : proxy.writes) {
             assertThat(proxy.deliver(write).text()).contains("rejected", "deadline");
         }
+    }
+
+    @Test
+    void anExplainedWriteThatHasMadeItsOwnConditionFalseIsIndeterminate() throws IOException {
+        proxy.loseAnswersToWrites();
+
+        ServerAnswer answer =
+                client(proxy.server(), direct())
+                        .send(
+                                KeyLine.put(new byte[] {'a'}, new byte[] {'1'}, "text/plain"),
+                                KeyQuery.NONE.explained(),
+                                ConditionHeader.IF_ABSENT);
+
+        assertThat(valueOf("a")).isEqualTo("1");
+        assertThat(answer.conditionFailed()).isFalse();
+        assertThat(answer.json().path("outcome").asString()).isEqualTo("indeterminate");
+        assertThat(answer.json().path("why").asString()).contains("read the key");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.minidynamo.client.Server;
 import dev.minidynamo.server.http.RawHttp;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.function.ToIntFunction;
 
 /** A proxy before one node, which a test can make silent, strict about sizes, or older. */
-final class UnreliableProxy implements AutoCloseable {
+public final class UnreliableProxy implements AutoCloseable {
 
     /** A write or a batch as it has arrived. */
     record Write(String method, String target, String headers, byte[] body) {}
@@ -38,7 +39,7 @@ final class UnreliableProxy implements AutoCloseable {
     private final int nodePort;
     private final HttpServer server;
 
-    UnreliableProxy(int nodePort) throws IOException {
+    public UnreliableProxy(int nodePort) throws IOException {
         this.nodePort = nodePort;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newCachedThreadPool());
@@ -46,8 +47,21 @@ final class UnreliableProxy implements AutoCloseable {
         server.start();
     }
 
-    Server server() {
+    public Server server() {
         return new Server("proxy", "127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** Passes each write on to the node, and then closes the connection without an answer. */
+    public void loseAnswersToWrites() {
+        instead =
+                write -> {
+                    try {
+                        deliver(write);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return -1;
+                };
     }
 
     /** Passes a request on to the node, as a paused node reads it after it has resumed. */
@@ -62,7 +76,9 @@ final class UnreliableProxy implements AutoCloseable {
                             exchange.getRequestMethod(),
                             exchange.getRequestURI().toString(),
                             headerLine(exchange, KeyHeaders.DEADLINE)
-                                    + headerLine(exchange, KeyHeaders.CONTEXT),
+                                    + headerLine(exchange, KeyHeaders.CONTEXT)
+                                    + headerLine(exchange, "If-Match")
+                                    + headerLine(exchange, "If-None-Match"),
                             exchange.getRequestBody().readAllBytes());
             boolean isWrite = !List.of("GET", "OPTIONS").contains(request.method);
             if (isWrite) {
