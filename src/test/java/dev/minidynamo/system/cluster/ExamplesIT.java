@@ -201,7 +201,10 @@ class ExamplesIT {
                     block.group(1)
                             .replace("http://localhost:9001", cluster.url("n1"))
                             .replace("http://localhost:9002", cluster.url("n2"));
-            String marked = PRINTS.matcher(script).replaceAll("printf '<<'; $1; printf '>>'");
+            // A command whose output is checked may show an error.
+            String marked =
+                    PRINTS.matcher(script)
+                            .replaceAll("printf '<<'; $1 2>/dev/null || true; printf '>>'");
             String output =
                     run(
                             List.of(
