@@ -101,6 +101,8 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
         - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/writeIfMatch"
+        - $ref: "#/components/parameters/writeIfNoneMatch"
       requestBody: &valueBody
         required: true
         description: The value. It has at most 1 MiB, or what `dynamo.max-value-bytes` sets.
@@ -121,6 +123,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "408": { $ref: "#/components/responses/TooSlow" }
         "409": { $ref: "#/components/responses/Unmerged" }
+        "412": { $ref: "#/components/responses/ConditionFailed" }
         "413": { $ref: "#/components/responses/ValueTooLarge" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
@@ -130,7 +133,7 @@ paths:
     delete:
       tags: [keys and values]
       operationId: delete
-      summary: Delete a value; succeeds also if there is none
+      summary: Delete a value; without a condition, succeeds also if there is none
       parameters: &deleteParameters
         - $ref: "#/components/parameters/r"
         - $ref: "#/components/parameters/w"
@@ -139,12 +142,15 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
         - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/writeIfMatch"
+        - $ref: "#/components/parameters/writeIfNoneMatch"
       responses: &deleteResponses
         "200": { $ref: "#/components/responses/ExplainedWrite" }
         "204": { $ref: "#/components/responses/Written" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
+        "412": { $ref: "#/components/responses/ConditionFailed" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
         "502": { $ref: "#/components/responses/NoAnswer" }
@@ -255,6 +261,8 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
         - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/writeIfMatch"
+        - $ref: "#/components/parameters/writeIfNoneMatch"
       requestBody: *valueBody
       responses: *putResponses
     delete:
@@ -270,6 +278,8 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
         - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/writeIfMatch"
+        - $ref: "#/components/parameters/writeIfNoneMatch"
       responses: *deleteResponses
     post:
       tags: [keys and values]
@@ -536,7 +546,8 @@ components:
       description: |
         A time in milliseconds since 1970. The write gets no version that is later; it is `rejected` instead. A batch starts no line after
         this time. A client that gets no answer waits until the deadline and half a second have passed. Then its attempt cannot win
-        against a later write. Count the deadline from `Dynamo-Time`.
+        against a later write. Count the deadline from `Dynamo-Time`. A conditional write that has got its version in time can still take
+        effect after the deadline.
       schema: { type: integer, format: int64, minimum: 0, maximum: 99999999999999 }
     ifNoneMatch:
       name: If-None-Match
@@ -548,6 +559,21 @@ components:
       in: header
       description: The ETag of the version that the client wants. Several ETags or `*` are allowed.
       schema: { type: string, pattern: '^(\*|(W/)?"[^"]*"(, *(W/)?"[^"]*")*)$' }
+    writeIfMatch:
+      name: If-Match
+      in: header
+      description: >-
+        Makes the write conditional (compare-and-set). It takes effect only if the key's value has this ETag, or one of several. With `*`,
+        the key must have any value. A conditional write is strict. It gets 400 with `mode=sloppy`, with a `w` below the cluster's W,
+        if R + W is not above N, and for a key that keeps siblings.
+      schema: { type: string, minLength: 1 }
+    writeIfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: >-
+        With `*`, the write takes effect only if the key has no value. A deleted or expired value counts as none. This header has the
+        same restrictions as `If-Match`, and a write can have only one of the two.
+      schema: { type: string, pattern: '^\*$' }
     ifModifiedSince:
       name: If-Modified-Since
       in: header
@@ -660,6 +686,20 @@ components:
       headers:
         Dynamo-Context: { $ref: "#/components/headers/ReadContext" }
       content: *problem
+    ConditionFailed:
+      description: >-
+        The condition is false, so this request has changed nothing. If the request was a retry, an earlier attempt may have made the
+        condition false; read the key to find out.
+      headers:
+        ETag:
+          description: The version of the key's current value. Missing if the key has no value.
+          required: false
+          schema: { type: string }
+      content:
+        application/problem+json:
+          schema: { $ref: "#/components/schemas/ConditionProblem" }
+        application/json:
+          schema: { $ref: "#/components/schemas/Explained" }
     Coded:
       description: The request has a Content-Encoding, which would be lost; nothing was changed.
       content: *problem
@@ -686,7 +726,7 @@ components:
       description: The value is too large; nothing was stored.
       content: *problem
     KeyTooLong:
-      description: The key is longer than 1,024 bytes; nothing was stored.
+      description: The key is longer than 1,024 bytes, or than 1,014 bytes in a conditional write; nothing was stored.
       content: *problem
     NoAnswer:
       description: Only from the dashboard. The node to which it passed the write gave no answer, so the write may still appear.
@@ -705,6 +745,9 @@ components:
         The write quorum was not reached. If `outcome` is `rejected`, the write is stored nowhere and will never appear. If it is
         `indeterminate`, the write may still appear. Repeating the request does no harm. For a key that keeps siblings, repeat it with the
         `Dynamo-Context` of this answer.
+
+        A conditional write can also fail because of other conditional writes of its key, or because a member runs a version before 1.3.0.
+        After `indeterminate`, repeat it with the same condition until it gets 204 or 412.
       headers:
         Retry-After: { $ref: "#/components/headers/RetryAfter" }
         Dynamo-Context: { $ref: "#/components/headers/DynamoContext" }
@@ -753,6 +796,14 @@ components:
             live: { type: integer }
             outcome: { type: string, enum: [rejected, indeterminate] }
             replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
+    ConditionProblem:
+      allOf:
+        - $ref: "#/components/schemas/Problem"
+        - type: object
+          required: [outcome, replicas]
+          properties:
+            outcome: { type: string, enum: [condition failed] }
+            replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
     Replica:
       type: object
       required: [node, answer]
@@ -795,7 +846,7 @@ components:
         latencyMicros: { type: integer, format: int64 }
         outcome:
           type: string
-          enum: [written, conflict, rejected, indeterminate, disk full, found, not found, unavailable]
+          enum: [written, conflict, condition failed, rejected, indeterminate, disk full, found, not found, unavailable]
         why: { type: string }
         acknowledged: { type: integer }
         version: { type: string }
@@ -810,13 +861,19 @@ components:
         replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
         rounds:
           type: array
-          description: The rounds of the request, in their order. A strict request can have both `ask` and `store`; any other has one of them.
+          description: >-
+            The rounds of the request, in their order. A sloppy request has `ask` or `store`, and a strict request can have both.
+            A conditional write can have several of each.
           items:
             type: object
             additionalProperties: false
             required: [round, required, replicas]
             properties:
               round: { type: string, enum: [ask, store] }
+              subject:
+                type: string
+                enum: [key, ballot, proposal]
+                description: Only in a conditional write. What the round has read or stored.
               required: { type: integer }
               replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
         hinted: { type: array, items: { type: string } }

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Holds a running node to the description of its API: requests are made from the description, valid
@@ -130,6 +131,41 @@ class ContractIT {
                 .contains("get /kv/{key} 304", "head /kv/{key} 200", "head /kv/{key} 404")
                 .contains("put /kv/{key} 204", "put /kv/{key} 200", "put /kv/{key} 400")
                 .contains("delete /kv/{key} 204", "get /kv 200", "put /kv 204");
+    }
+
+    @Test
+    void conditionalWritesMatchTheApiDescription() {
+        for (String explain : List.of("false", "true")) {
+            int written = explain.equals("true") ? 200 : 204;
+            String query = "timeout=60000&explain=" + explain;
+            for (String target : List.of("/kv/seat?" + query, "/kv?key=seat&" + query)) {
+                checkCondition("put", target, "If-Match", 412);
+                checkCondition("put", target, "If-None-Match", written);
+                checkCondition("put", target, "If-None-Match", 412);
+                checkCondition("delete", target, "If-Match", written);
+                checkCondition("delete", target, "If-Match", 412);
+            }
+        }
+        checkCondition("put", "/kv/" + "k".repeat(1014), "If-None-Match", 204);
+        checkCondition("put", "/kv/" + "k".repeat(1015), "If-None-Match", 414);
+    }
+
+    private void checkCondition(String method, String target, String header, int status) {
+        String path = target.startsWith("/kv?") ? "/kv" : "/kv/{key}";
+        String what = method + " " + target + " with " + header;
+        HttpResponse<String> answer =
+                cluster.send(
+                        method.toUpperCase(Locale.ROOT),
+                        cluster.url("n1") + target,
+                        null,
+                        header,
+                        "*");
+
+        assertThat(answer.statusCode()).as(what).isEqualTo(status);
+        assertThat(description.parameters(path, method))
+                .as(what)
+                .anyMatch(parameter -> parameter.get("name").equals(header));
+        check(description.operation(path, method), answer, what);
     }
 
     @Test
@@ -361,7 +397,10 @@ class ContractIT {
         if (pattern.startsWith("^[A-Za-z0-9_-]*")) {
             return "azE"; // a cursor is a key in Base64
         }
-        return Pattern.compile(pattern).matcher(word).find() ? word : lastVersion;
+        return Stream.of(word, lastVersion, "*")
+                .filter(Pattern.compile(pattern).asPredicate())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A value that the schema forbids, or null where any is allowed. */

@@ -22,11 +22,21 @@ class GeneratedClientIT {
             import org.openapitools.client.api.KeysAndValuesApi;
             import org.openapitools.client.model.*;
             import org.springframework.core.io.ByteArrayResource;
+            import org.springframework.web.client.RestClientResponseException;
 
             final KeysAndValuesApi api = new KeysAndValuesApi();
 
             void put(String key, String value, String context) {
-                api.put(key, new ByteArrayResource(value.getBytes()), null, null, null, null, null, null, null, context, null);
+                api.put(key, new ByteArrayResource(value.getBytes()), null, null, null, null, null, null, null, context, null, null, null);
+            }
+
+            String putIf(String key, String value, String ifMatch, String ifNoneMatch) {
+                try {
+                    return api.putWithHttpInfo(key, new ByteArrayResource(value.getBytes()), null, null, null, null, null, null, null, null, null, ifMatch, ifNoneMatch)
+                            .getHeaders().getETag();
+                } catch (RestClientResponseException refused) {
+                    return refused.getStatusCode().value() + " " + refused.getResponseBodyAs(ConditionProblem.class).getOutcome();
+                }
             }
 
             String get(String key, Integer wait, String etag) throws IOException {
@@ -48,7 +58,7 @@ class GeneratedClientIT {
                 IO.println("get " + get("a/b c+d", null, null));
                 IO.println("batch " + batch(new BatchLine().key("a/e").value("two")).getOutcome());
                 IO.println("list " + list("a/"));
-                api.delete("a/b c+d", null, null, null, null, null, null, null);
+                api.delete("a/b c+d", null, null, null, null, null, null, null, null, null);
                 batch(new BatchLine().key("a/e").delete(true));
                 IO.println("deleted " + list("a/"));
 
@@ -62,11 +72,19 @@ class GeneratedClientIT {
                 IO.println("unchanged " + get("cart/ann", 1, "*"));
                 CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS).execute(() -> put("later", "now", null));
                 IO.println("waited " + get("later", 60, null));
+
+                String ann = putIf("seat", "ann", null, "*");
+                IO.println("taken " + putIf("seat", "bob", null, "*"));
+                String eve = putIf("seat", "eve", ann, null);
+                IO.println("outdated " + putIf("seat", "bob", ann, null));
+                IO.println("booked " + list("seat"));
+                api.delete("seat", null, null, null, null, null, null, null, eve, null);
+                IO.println("freed " + list("seat"));
             }
             """;
 
     @Test
-    void theClientWritesReadsListsMergesAndWaits() throws Exception {
+    void theClientWritesReadsListsMergesWaitsAndUsesConditions() throws Exception {
         try (RealCluster cluster = RealCluster.hosted(1).start()) {
             Path folder = cluster.folder();
 
@@ -93,6 +111,10 @@ class GeneratedClientIT {
                             merged 200 milk,tea
                             unchanged 304
                             waited 200 now
+                            taken 412 condition failed
+                            outdated 412 condition failed
+                            booked [seat=eve]
+                            freed []
                             """);
         }
     }
