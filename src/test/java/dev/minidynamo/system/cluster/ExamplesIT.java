@@ -118,6 +118,60 @@ class ExamplesIT {
             console.log(messages.get("chat/21001")); // prints: message 1001
             """;
 
+    /**
+     * Lets clients compete for a name, a counter and a lock, while their writes end without a clear
+     * result in four ways. Then lets a lock expire.
+     */
+    private static final String CONTENDED_CONDITIONS =
+            """
+            const directFetch = globalThis.fetch;
+            const eight = (call) => Promise.all(Array.from({ length: 8 }, (_, i) => call(`client-${i}`)));
+            const indeterminate = () => Response.json({ outcome: "indeterminate" }, { status: 503 });
+            const mishaps = {
+              lost: async (write) => { await write(); throw new TypeError(); },
+              stored: async (write) => { await write(); return indeterminate(); },
+              notStored: async () => indeterminate(),
+              repeated: async (write) => { await write(); return write(); },
+            };
+            // Each different write meets the mishap of its key once.
+            const disturbed = new Set();
+            globalThis.fetch = (url, options) => {
+              const request = url + JSON.stringify(options);
+              const mishap = mishaps[new URL(url).searchParams.get("key").split("/")[1]];
+              if (!mishap || !options.method || disturbed.has(request)) return directFetch(url, options);
+              disturbed.add(request);
+              return mishap(async () => {
+                const response = await directFetch(url, options);
+                return new Response((await response.text()) || null, response);
+              });
+            };
+            const { deepEqual, ok } = await import("node:assert/strict");
+            await Promise.all(["none", ...Object.keys(mishaps)].map(async (mishap) => {
+              const owners = await eight(async (user) => (await claim(mishap, user)) && user);
+              deepEqual(owners.filter(Boolean), [(await readTagged(`name/${mishap}`)).value]);
+
+              const counted = await eight((client) => increment(`count/${mishap}`, client, "first"));
+              deepEqual([...counted].sort(), [1, 2, 3, 4, 5, 6, 7, 8]);
+              deepEqual(await increment(`count/${mishap}`, "client-0", "first"), counted[0]);
+              deepEqual(await increment(`count/${mishap}`, "client-0", "second"), 9);
+
+              const locks = (await eight(() => acquire(`lock/${mishap}`, 600))).filter(Boolean);
+              deepEqual(locks.length, 1);
+              ok(await locks[0].renew());
+              await locks[0].release();
+              ok((await acquire(`lock/${mishap}`, 600)).token > locks[0].token);
+            }));
+            globalThis.fetch = directFetch;
+
+            let expired, successor;
+            while (!expired) expired = await acquire("lock/short", 1);
+            while (!successor) successor = await acquire("lock/short", 600);
+            await expired.release();
+            deepEqual([await expired.renew(), await successor.renew()], [false, true]);
+            ok(successor.token > expired.token);
+            console.log("conditions hold"); // prints: conditions hold
+            """;
+
     private static HttpServer shop;
     private static RealCluster cluster;
 
@@ -250,7 +304,12 @@ class ExamplesIT {
 
     @Test
     void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
-        String source = PATIENT_RECIPES + recipes("js") + PARALLEL_RECIPES + LONG_CHAT;
+        String source =
+                PATIENT_RECIPES
+                        + recipes("js")
+                        + PARALLEL_RECIPES
+                        + CONTENDED_CONDITIONS
+                        + LONG_CHAT;
         Path file = Files.writeString(folder.resolve("recipes.mjs"), source);
         printsWhatItSays(source, ExternalProgram.NODE.require().toString(), file.toString());
     }
