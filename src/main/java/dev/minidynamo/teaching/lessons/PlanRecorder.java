@@ -7,6 +7,8 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -25,6 +27,7 @@ import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimConditionalClient;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimWaitingClient;
@@ -40,6 +43,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -202,6 +206,13 @@ public final class PlanRecorder implements SimClients.Invoker {
                 recorder.addSentence("A client waits for changes at " + node + ".");
                 new SimWaitingClient(cluster, waiting, new SimWaitingClient.Observer() {}).start();
             }
+            case PlanStep.ConditionalClient client -> {
+                recorder.addSentence(
+                        "A client begins to write "
+                                + cluster.keys.get(client.key())
+                                + " with conditions.");
+                new SimConditionalClient(cluster, client, new ConditionalClientRecorder()).start();
+            }
             case PlanStep.Fault fault -> {
                 chapter = describe(fault);
                 recorder.addSentence(chapter);
@@ -262,11 +273,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         int quorum = request.quorum(node.ring().members().config());
         OperationOptions options =
                 new OperationOptions(quorum, mode, TIMEOUT_MILLIS, read.get(request.node()));
-        if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
-            recorder.clientHistory.mayForget(key);
-        }
-        RecordedClientHistory.Request recorded =
-                recorder.onClientRequest(request.node(), key, labelOf(request, key));
+        RecordedClientHistory.Request recorded = begin(request);
         switch (request.verb()) {
             case PUT -> {
                 ValueToWrite value =
@@ -293,6 +300,30 @@ public final class PlanRecorder implements SimClients.Invoker {
                                 }
                                 ended(request, recorded, RecordedClientResult.of(key, found));
                             });
+        }
+    }
+
+    private RecordedClientHistory.Request begin(PlanStep.Request request) {
+        Key key = cluster.keys.get(request.key());
+        if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
+            recorder.clientHistory.mayForget(key);
+        }
+        return recorder.onClientRequest(request.node(), key, labelOf(request, key));
+    }
+
+    private final class ConditionalClientRecorder implements SimConditionalClient.Observer {
+        @Override
+        public Consumer<ReadOutcome> beginRead(PlanStep.Request request) {
+            RecordedClientHistory.Request recorded = begin(request);
+            Key key = cluster.keys.get(request.key());
+            return outcome -> ended(request, recorded, RecordedClientResult.of(key, outcome));
+        }
+
+        @Override
+        public Consumer<WriteOutcome> beginWrite(
+                PlanStep.Request request, @Nullable WriteCondition condition) {
+            RecordedClientHistory.Request recorded = begin(request);
+            return outcome -> ended(request, recorded, RecordedClientResult.of(outcome));
         }
     }
 

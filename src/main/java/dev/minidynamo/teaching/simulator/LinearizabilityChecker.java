@@ -2,8 +2,10 @@ package dev.minidynamo.teaching.simulator;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks promise P5: the strict requests to a key behave as if there were one copy. The tests
@@ -16,6 +18,10 @@ import java.util.Map;
  *
  * <p>A write with an unknown outcome can take effect at any time after its start, or never. The
  * same is true of every sloppy write.
+ *
+ * <p>A compare-and-set (P18) that has taken effect ties its value to the value that it expected.
+ * Such values form a chain. The copy must have had them in this order, and no other value in
+ * between. A compare-and-set that was refused is a read of the value that it found.
  */
 public final class LinearizabilityChecker {
 
@@ -39,7 +45,7 @@ public final class LinearizabilityChecker {
 
         @Override
         public String toString() {
-            return "a value came back: " + answered + "\n  after " + before;
+            return "impossible with one copy: " + answered + "\n  after " + before;
         }
     }
 
@@ -49,16 +55,39 @@ public final class LinearizabilityChecker {
      */
     private static final class Span {
         private final Timed firstEnded;
+        private Timed lastRequest;
         private long lastBegan = -1;
 
         Span(Timed firstEnded) {
             this.firstEnded = firstEnded;
+            this.lastRequest = firstEnded;
+        }
+
+        void add(Timed request, long began) {
+            if (began > lastBegan) {
+                lastBegan = began;
+                lastRequest = request;
+            }
+        }
+
+        Span joinedWith(Span other) {
+            Span both =
+                    new Span(isBefore(other.firstEnded.ended()) ? firstEnded : other.firstEnded);
+            both.add(lastRequest, lastBegan);
+            both.add(other.lastRequest, other.lastBegan);
+            return both;
         }
 
         boolean isBefore(long began) {
             return firstEnded.ended() < began;
         }
     }
+
+    /** A compare-and-set that has taken effect, and the value that it wrote. */
+    private record Successor(Timed write, Object value) {}
+
+    /** For each key, the successors by the values that they expected. */
+    private final Map<Object, Map<Object, Successor>> successors = new LinkedHashMap<>();
 
     private final Map<Object, Map<Object, Span>> spans = new LinkedHashMap<>();
     private final List<Contradiction> contradictions = new ArrayList<>();
@@ -88,14 +117,63 @@ public final class LinearizabilityChecker {
             }
         }
         if (before == null) {
-            span.lastBegan = Math.max(span.lastBegan, began);
+            span.add(request, began);
         } else {
             contradictions.add(new Contradiction(before, request));
         }
     }
 
-    /** Returns the answers that are impossible with one copy, in chronological order. */
+    /**
+     * Records that a compare-and-set has taken effect, even if its client has not learned of that.
+     * Its answer, if it has one, is recorded by {@link #ended}.
+     */
+    public void replaced(Object key, Timed write, Object expected, Object value) {
+        Successor rival =
+                successors
+                        .computeIfAbsent(key, _ -> new LinkedHashMap<>())
+                        .putIfAbsent(expected, new Successor(write, value));
+        if (rival != null) {
+            contradictions.add(new Contradiction(rival.write, write));
+        }
+    }
+
+    /**
+     * Returns the answers that are impossible with one copy, in chronological order. The answers
+     * that only contradict a chain come last.
+     */
     public List<Contradiction> contradictions() {
-        return contradictions;
+        List<Contradiction> found = new ArrayList<>(contradictions);
+        successors.forEach(
+                (key, next) -> checkChains(spans.getOrDefault(key, Map.of()), next, found));
+        return found;
+    }
+
+    /** Nothing comes between the values of a chain, so each chain is checked like one value. */
+    private static void checkChains(
+            Map<Object, Span> ofKey, Map<Object, Successor> next, List<Contradiction> found) {
+        Set<Object> firstValues = new LinkedHashSet<>(ofKey.keySet());
+        firstValues.addAll(next.keySet());
+        next.values().forEach(successor -> firstValues.remove(successor.value));
+        List<Span> chains = new ArrayList<>();
+        for (Object first : firstValues) {
+            Span chain = ofKey.get(first);
+            for (Successor link = next.get(first); link != null; link = next.get(link.value)) {
+                Span later = ofKey.get(link.value);
+                if (later != null) {
+                    if (chain != null && later.isBefore(chain.lastBegan)) {
+                        found.add(new Contradiction(later.firstEnded, chain.lastRequest));
+                    }
+                    chain = chain == null ? later : chain.joinedWith(later);
+                }
+            }
+            if (chain != null) {
+                for (Span other : chains) {
+                    if (chain.isBefore(other.lastBegan) && other.isBefore(chain.lastBegan)) {
+                        found.add(new Contradiction(chain.firstEnded, other.lastRequest));
+                    }
+                }
+                chains.add(chain);
+            }
+        }
     }
 }

@@ -128,6 +128,28 @@ public sealed interface PlanStep {
         }
     }
 
+    /** What a {@link ConditionalClient} does in each of its rounds. */
+    enum Recipe {
+        /** Reads the key, and replaces the version that it has read. */
+        COUNTER,
+        /** Creates a value that expires, renews it, and usually deletes it again. */
+        LOCK,
+        /** Replaces or deletes any value, or creates one, without reading first. */
+        BLIND,
+        /** Sends a strict write without a condition, and then continues like a counter. */
+        RESET
+    }
+
+    /**
+     * A client that writes one key with conditions, one request after the other.
+     *
+     * @param firstId the id of its first request, and the seed of its choices
+     * @param requests how many requests it sends at most; they have consecutive ids
+     */
+    record ConditionalClient(
+            long atMillis, int firstId, int requests, int node, int key, Recipe recipe)
+            implements PlanStep {}
+
     record Fault(long atMillis, FaultKind kind, int node, int other, long millis, long amount)
             implements PlanStep {}
 

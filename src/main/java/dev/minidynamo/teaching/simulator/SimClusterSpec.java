@@ -85,6 +85,25 @@ public record SimClusterSpec(
                 other);
     }
 
+    /** Returns the same cluster with more keys, and more time for requests and faults. */
+    public SimClusterSpec extendedBy(int moreKeys, long moreMillis) {
+        return new SimClusterSpec(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                traffic,
+                keys + moreKeys,
+                activeMillis + moreMillis,
+                rates,
+                comparison,
+                sync,
+                vnodes,
+                patient,
+                sizes);
+    }
+
     /** The prefix of keys that keep both of two concurrent writes. */
     public static final String SIBLINGS = "cart/";
 

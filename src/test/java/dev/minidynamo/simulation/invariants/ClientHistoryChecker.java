@@ -10,6 +10,7 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -24,6 +25,7 @@ import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimConditionalClient;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -52,7 +55,8 @@ import java.util.stream.IntStream;
  *   <li>P8: what a node stamps is above everything that was seen of it before, restarts included.
  * </ul>
  */
-public final class ClientHistoryChecker implements SimClients.Invoker {
+public final class ClientHistoryChecker
+        implements SimClients.Invoker, SimConditionalClient.Observer {
 
     private static final long TIMEOUT_MILLIS = 1_000;
     static final long SLACK_MILLIS = 700;
@@ -223,6 +227,21 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                 cluster.loop.nowNanos(), target.process(), () -> ask(target, node, operation));
     }
 
+    @Override
+    public Consumer<ReadOutcome> beginRead(PlanStep.Request request) {
+        RecordedOperation operation = begin(request);
+        reached(cluster.nodes.get(request.node()), operation);
+        return outcome -> read(operation, outcome);
+    }
+
+    @Override
+    public Consumer<WriteOutcome> beginWrite(PlanStep.Request request, WriteCondition condition) {
+        RecordedOperation operation = begin(request);
+        reached(cluster.nodes.get(request.node()), operation);
+        monitor.conditions().began(operation, condition);
+        return outcome -> wrote(operation, outcome);
+    }
+
     private RecordedOperation begin(PlanStep.Request request) {
         return begin(request, cluster.keys.get(request.key()), request.value());
     }
@@ -308,6 +327,9 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                         .anyMatch(answer -> isCreatingHintLog(operation, answer));
         ended(operation);
         saysWhatItWas(operation, outcome.rounds().strict());
+        if (outcome instanceof WriteOutcome.ConditionFailed refused && refused.current() != null) {
+            strict.succeeded(operation, outcome.rounds());
+        }
         if (outcome instanceof WriteOutcome.Written done) {
             written++;
             Version version = done.version();
@@ -483,7 +505,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** I2 and I9: the cell is what a put wrote to this key. */
     void wasWritten(Key key, Cell.Live cell) {
-        if (!monitor.follows(key) || monitor.isPlanted(cell.version())) {
+        if (key.isHidden() || !monitor.follows(key) || monitor.isPlanted(cell.version())) {
             return;
         }
         RecordedOperation source = monitor.putOf(key, cell);

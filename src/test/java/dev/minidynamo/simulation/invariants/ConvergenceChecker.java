@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
@@ -16,6 +17,8 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What must hold some time after all faults have ended and the clients have become quiet.
@@ -89,7 +92,8 @@ public final class ConvergenceChecker {
                 if (meta != null) {
                     return node.id + " holds " + meta + " and does not own it";
                 }
-            } else if (!Objects.equals(version(first), version(meta))) {
+            } else if (!Objects.equals(version(first), version(meta))
+                    || (meta != null && key.isHidden() && meta.tombstone() != first.tombstone())) {
                 return key
                         + ": "
                         + owners.getFirst().id
@@ -165,15 +169,43 @@ public final class ConvergenceChecker {
         }
     }
 
+    /** P18: describes a proposal that a member still holds; empty if there is none. */
+    public String unsettledProposal() {
+        return cluster.keys.stream()
+                .filter(Key::isHidden)
+                .flatMap(this::copies)
+                .filter(IndexEntry::isPermanent)
+                .map(proposal -> proposal + " is not settled")
+                .findFirst()
+                .orElse("");
+    }
+
+    private Stream<IndexEntry> copies(Key key) {
+        return cluster.members().stream()
+                .filter(node -> node.node() != null)
+                .map(node -> meta(node, key))
+                .filter(Objects::nonNull);
+    }
+
+    /** A dead entry stays as long as its hidden keys, whose versions may be from a wrong clock. */
+    private boolean hasHiddenKeyAfter(Key key, long millis) {
+        return HiddenKey.allOf(key).stream()
+                .flatMap(this::copies)
+                .anyMatch(hidden -> hidden.version().wallMillis() > millis);
+    }
+
     /** P7: what is left of that which was dead at this time; empty if nothing is. */
-    public String unreaped(long deadSinceMillis) {
+    public String unreaped(Predicate<Key> keys, long deadSinceMillis) {
         for (SimNode node : cluster.members()) {
             if (node.node() == null) {
                 return node.id + " does not run";
             }
             for (Key key : cluster.keys) {
                 IndexEntry meta = meta(node, key);
-                if (meta != null && meta.deadSinceMillis() <= deadSinceMillis) {
+                if (meta != null
+                        && meta.deadSinceMillis() <= deadSinceMillis
+                        && keys.test(key)
+                        && !hasHiddenKeyAfter(key, deadSinceMillis)) {
                     return node.id + " holds " + meta + ": " + node.node().reaper().status();
                 }
             }

@@ -47,6 +47,10 @@ public final class DeadlineChecker {
         }
     }
 
+    boolean anyClockWasWrong() {
+        return anyClockWasWrong;
+    }
+
     void versioned(RecordedOperation write, Version version) {
         versions.put(write, version);
         long lateMillis = version.wallMillis() - write.attempt.deadlineMillis();

@@ -3,10 +3,12 @@ package dev.minidynamo.simulation.invariants;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.protocol.Proposal;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -50,6 +52,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     private final ListChecker lists;
     private final WaitingChecker waiting;
     private final DeadlineChecker deadlines;
+    private final ConditionChecker conditions;
     private final ErasedValueChecker erasedValues;
     private SimulationPlan plan;
     private boolean mayBeMisled;
@@ -74,6 +77,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         this.lists = new ListChecker(cluster, this);
         this.waiting = new WaitingChecker(cluster, this);
         this.deadlines = new DeadlineChecker(cluster);
+        this.conditions = new ConditionChecker(cluster, this);
         this.erasedValues = new ErasedValueChecker(cluster, this, versions);
         this.mayBeMisled = PlanQueries.mayMislead(plan);
         cluster.keys.forEach(this::follow);
@@ -154,6 +158,17 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
 
     public DeadlineChecker deadlines() {
         return deadlines;
+    }
+
+    ConditionChecker conditions() {
+        return conditions;
+    }
+
+    /** Whether a node may count in reads although it has lost data: the exceptions of P5. */
+    boolean mayLackDataUnnoticed() {
+        return unsynced().lastLossNanos() >= 0
+                || PlanQueries.hidesLostData(cluster.plan)
+                || snapshots.anyStartedWithoutWitness();
     }
 
     VersionContentChecker versions() {
@@ -368,7 +383,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     public void asked(SimNode from, SimNode to, Request request) {
         if (request instanceof Request.Write write) {
             saw(write.key(), write.cell());
-            if (write.cell() instanceof Cell.Live live) {
+            if (write.cell() instanceof Cell.Live live && !write.key().isHidden()) {
                 history.sawPut(write.key(), live);
             }
         }
@@ -401,5 +416,8 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     void saw(Key key, Cell cell) {
         timestampChecker.saw(cell.version());
         versions.saw(key, cell);
+        if (HiddenKey.roleOf(key) == HiddenKey.PROPOSAL && cell.hasValue()) {
+            saw(HiddenKey.clientKeyOf(key), Proposal.in(cell).cell());
+        }
     }
 }

@@ -8,7 +8,6 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -183,7 +182,7 @@ public final class ListChecker {
         if (unheard < page.acknowledged.size()
                 && (unheard == 0 || cluster.rings() == 1)
                 && !monitor.anyDestroyed()
-                && !mayLackDataUnnoticed()) {
+                && !monitor.mayLackDataUnnoticed()) {
             page.acknowledged
                     .get(unheard)
                     .forEach((key, floor) -> checkFloor("P16", page, keys, key, floor));
@@ -210,6 +209,8 @@ public final class ListChecker {
         Key previous = page.after;
         for (Reply.PageEntry entry : keys.entries()) {
             Key key = entry.key();
+            InvariantViolation.check(
+                    !key.isHidden(), "P18", () -> "the " + key + " is listed: " + page);
             check(
                     covers(page, keys, key) && (previous == null || page.precedes(previous, key)),
                     key + " is out of order",
@@ -267,7 +268,7 @@ public final class ListChecker {
 
     private void checkFloor(
             String promise, Page page, ListOutcome.Page keys, Key key, Version floor) {
-        if (floor == null || !covers(page, keys, key)) {
+        if (floor == null || key.isHidden() || !covers(page, keys, key)) {
             return;
         }
         Reply.PageEntry listed =
@@ -297,15 +298,9 @@ public final class ListChecker {
      * lost or a fallback may have answered.
      */
     private boolean readsMayMissTheFloor(Page page, Key key) {
-        return mayLackDataUnnoticed()
+        return monitor.mayLackDataUnnoticed()
                 || (!page.listing.strict()
                         && (monitor.anyDestroyed() || page.readFromFallbacks.contains(key)));
-    }
-
-    private boolean mayLackDataUnnoticed() {
-        return monitor.unsynced().lastLossNanos() >= 0
-                || PlanQueries.hidesLostData(cluster.plan)
-                || monitor.snapshots().anyStartedWithoutWitness();
     }
 
     private static void check(boolean holds, String problem, Page page) {

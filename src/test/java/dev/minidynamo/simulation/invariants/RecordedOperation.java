@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -62,6 +63,9 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     /** Whether it is a line of a batch that was not attempted. */
     boolean skipped;
 
+    /** The condition of a write, or null. */
+    WriteCondition condition;
+
     WriteOutcome written;
     ReadOutcome read;
 
@@ -95,7 +99,9 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     }
 
     boolean rejected() {
-        return skipped || written instanceof WriteOutcome.Rejected;
+        return skipped
+                || written instanceof WriteOutcome.Rejected
+                || written instanceof WriteOutcome.ConditionFailed;
     }
 
     /** What a read found, tombstones and expired values included, or null. */
@@ -109,6 +115,9 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
 
     /** The version that was acknowledged or found, or null. */
     Version version() {
+        if (written instanceof WriteOutcome.ConditionFailed refused) {
+            return refused.current();
+        }
         Cell found = found();
         return written instanceof WriteOutcome.Written done
                 ? done.version()

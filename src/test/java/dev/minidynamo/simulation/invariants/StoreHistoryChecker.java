@@ -252,16 +252,20 @@ final class StoreHistoryChecker {
         Version version = meta.version();
         if (before != null && !destroyed.get(node.index)) {
             InvariantViolation.check(
-                    version.compareTo(before.version) >= 0,
+                    version.isNewerThan(before.version)
+                            || (version.equals(before.version)
+                                    && (meta.deadSinceMillis() <= before.deadSinceMillis
+                                            || monitor.unsynced().possible())),
                     "I7",
                     () -> node.id + " held " + before + " of " + key + ", now " + version);
         }
-        if (meta.tombstone() && !monitor.isPlanted(version)) {
+        if (meta.tombstone() && !key.isHidden() && !monitor.isPlanted(version)) {
             monitor.history().deletes().saw(key, version);
         }
         highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
         monitor.versions().held(node, running, meta);
+        monitor.conditions().stored(meta);
         notDeletedBefore(node, key, version, meta.tombstone());
         monitor.timestampChecker().notFromTheFuture(node, key, version);
         if (!destroyed.get(node.index)
@@ -308,8 +312,10 @@ final class StoreHistoryChecker {
         notHidden(node, key);
         Version deleted = monitor.heldByAll().deleted(node.ring(), key);
         if (deleted != null && !tombstone && !destroyed.get(node.index) && !monitor.forkMayPass()) {
+            // All owners have the version of a proposal before all have the tombstone that clears
+            // it.
             InvariantViolation.check(
-                    version.isNewerThan(deleted),
+                    version.isNewerThan(deleted) || (key.isHidden() && version.equals(deleted)),
                     "I5",
                     () -> node.id + " took " + version + " of " + key + ", deleted by " + deleted);
         }

@@ -5,8 +5,10 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -96,7 +98,7 @@ public final class StoryMonitor extends InvariantMonitor {
 
     @Override
     boolean follows(Key key) {
-        return puts.containsKey(key);
+        return puts.containsKey(HiddenKey.clientKeyOf(key));
     }
 
     /** Records a cell that the story is about to put into a store. */
@@ -156,6 +158,17 @@ public final class StoryMonitor extends InvariantMonitor {
             ValueToWrite value,
             OperationOptions options,
             long queuedMillis) {
+        return beginWrite(node, key, value, null, options, queuedMillis);
+    }
+
+    /** Records a write that may have a condition. */
+    public Consumer<WriteOutcome> beginWrite(
+            SimNode node,
+            Key key,
+            ValueToWrite value,
+            WriteCondition condition,
+            OperationOptions options,
+            long queuedMillis) {
         if (!tryToFollow(key)) {
             return _ -> {};
         }
@@ -164,6 +177,7 @@ public final class StoryMonitor extends InvariantMonitor {
         }
         PlanStep.Verb verb = value == null ? PlanStep.Verb.DELETE : PlanStep.Verb.PUT;
         RecordedOperation write = begin(node, verb, key, value, options, queuedMillis);
+        conditions().began(write, condition);
         Puts ofKey = puts.get(key);
         if (value != null) {
             ofKey.others.add(write);

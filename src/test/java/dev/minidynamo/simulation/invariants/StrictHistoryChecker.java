@@ -52,6 +52,14 @@ public final class StrictHistoryChecker {
     public void check() {
         LinearizabilityChecker oneCopy = new LinearizabilityChecker();
         answers.forEach(answer -> add(oneCopy, answer));
+        for (ConditionChecker.Replacement step : monitor.conditions().check()) {
+            Key key = step.write().key;
+            oneCopy.replaced(
+                    key,
+                    step.write(),
+                    valueOf(writeOf(key, step.expected()), step.expected()),
+                    valueOf(step.write(), step.version()));
+        }
         if (!oneCopy.contradictions().isEmpty() && !InvariantViolation.isExcused("I6")) {
             LinearizabilityChecker.Contradiction first = oneCopy.contradictions().getFirst();
             long nanos = ((RecordedOperation) first.answered()).endedNanos;
@@ -74,13 +82,19 @@ public final class StrictHistoryChecker {
             RecordedOperation write =
                     operation.acknowledged() ? operation : writeOf(operation.key, version);
             if (write != null) {
-                boolean unique =
-                        write.request.verb() == PlanStep.Verb.PUT && monitor.valuesAreUnique();
-                oneCopy.ended(operation.key, operation, unique ? write : version, write);
+                oneCopy.ended(operation.key, operation, valueOf(write, version), write);
                 return;
             }
         }
         oneCopy.readNothing(operation.key, operation);
+    }
+
+    private Object valueOf(RecordedOperation write, Version version) {
+        return write != null
+                        && write.request.verb() == PlanStep.Verb.PUT
+                        && monitor.valuesAreUnique()
+                ? write
+                : version;
     }
 
     /** Returns the put or delete that left this version, or null. */

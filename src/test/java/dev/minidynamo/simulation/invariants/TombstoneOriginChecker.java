@@ -65,17 +65,22 @@ final class TombstoneOriginChecker {
 
     /** The delete that left a tombstone; of several that may have, the one that began first. */
     RecordedOperation of(Key key, Version tombstone) {
-        RecordedOperation first = null;
+        return possibleOrigins(key, tombstone).stream().findFirst().orElse(null);
+    }
+
+    /** The deletes that may have left a tombstone, in the order in which they began. */
+    List<RecordedOperation> possibleOrigins(Key key, Version tombstone) {
+        List<RecordedOperation> possible = new ArrayList<>();
         for (RecordedOperation delete : asked.get(key)) {
             if (tombstone.equals(delete.version())) {
-                return delete;
+                return List.of(delete);
             }
-            boolean possible =
-                    delete.mayBeStored()
-                            && SimClusterSpec.id(delete.request.node()).equals(tombstone.writer());
-            first = first == null && possible ? delete : first;
+            if (delete.mayBeStored()
+                    && SimClusterSpec.id(delete.request.node()).equals(tombstone.writer())) {
+                possible.add(delete);
+            }
         }
-        return first;
+        return possible;
     }
 
     /** No more tombstones of a key are in the world than were asked for. */

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.index.IndexEntry;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
 /**
  * I8: the same version of a key always has the same contents, in all stores and on the wire. So
  * this tells what was ever in the world under each version.
+ *
+ * <p>The only exception is the tombstone that clears a proposal, which has the proposal's version.
  */
 final class VersionContentChecker {
 
@@ -86,18 +89,29 @@ final class VersionContentChecker {
                 Contents now = new Contents(entry.hash(), meta.tombstone(), meta.deadSinceMillis());
                 Contents first = contents.get(key).putIfAbsent(version, now);
                 InvariantViolation.check(
-                        first == null || first.equals(now),
+                        first == null
+                                || first.equals(now)
+                                || (isProposal(key) && first.tombstone != now.tombstone),
                         "I8",
                         () -> version + " of " + key + " differs at " + node.id);
+                if (now.tombstone) {
+                    contents.get(key).put(version, now);
+                }
             }
         }
+    }
+
+    private static boolean isProposal(Key key) {
+        return HiddenKey.roleOf(key) == HiddenKey.PROPOSAL;
     }
 
     /** A message or an answer has told of this. */
     void saw(Key key, Cell cell) {
         Cell first = cells.get(key).putIfAbsent(cell.version(), cell);
         InvariantViolation.check(
-                first == null || first.equals(cell),
+                first == null
+                        || first.equals(cell)
+                        || (isProposal(key) && first.hasValue() != cell.hasValue()),
                 "I8",
                 () -> "two cells of " + key + " have the version " + cell.version());
     }

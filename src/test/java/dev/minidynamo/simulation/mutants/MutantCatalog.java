@@ -60,6 +60,7 @@ public final class MutantCatalog {
         FolderMutants.addTo(all);
         ListMutants.addTo(all);
         DeadlineMutants.addTo(all);
+        ConditionMutants.addTo(all);
         return all;
     }
 

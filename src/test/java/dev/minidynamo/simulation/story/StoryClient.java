@@ -8,10 +8,12 @@ import dev.minidynamo.store.coordinator.bulk.BatchLine;
 import dev.minidynamo.store.coordinator.bulk.BatchListener;
 import dev.minidynamo.store.coordinator.bulk.BatchOperation;
 import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.coordinator.waiting.WaitingClient;
 import dev.minidynamo.store.model.Key;
@@ -62,6 +64,26 @@ public final class StoryClient {
                         key,
                         options,
                         monitor.beginWrite(machine, key, null, options, 0).andThen(done)));
+    }
+
+    /** Sends a conditional put or, without a value, a conditional delete. */
+    public PendingAnswer<WriteOutcome> writeIf(
+            Key key, ValueToWrite value, WriteCondition condition, OperationOptions options) {
+        return pending(done -> writeIf(key, value, condition, options, done));
+    }
+
+    public void writeIf(
+            Key key,
+            ValueToWrite value,
+            WriteCondition condition,
+            OperationOptions options,
+            Consumer<WriteOutcome> done) {
+        send(node ->
+                node.writeIf(
+                        new ConditionalWrite(key, value, condition),
+                        options,
+                        monitor.beginWrite(machine, key, value, condition, options, 0)
+                                .andThen(done)));
     }
 
     public PendingAnswer<ReadOutcome> get(Key key, OperationOptions options) {

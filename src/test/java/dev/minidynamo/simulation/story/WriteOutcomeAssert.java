@@ -20,6 +20,15 @@ public final class WriteOutcomeAssert
         isInstanceOf(WriteOutcome.Rejected.class);
     }
 
+    /** Expects the answer that the condition is false (412). */
+    public void hasFailedItsCondition() {
+        isInstanceOf(WriteOutcome.ConditionFailed.class);
+    }
+
+    public void isUnsettled() {
+        isInstanceOf(WriteOutcome.Unsettled.class);
+    }
+
     public void isIndeterminate() {
         isInstanceOf(WriteOutcome.Indeterminate.class);
     }

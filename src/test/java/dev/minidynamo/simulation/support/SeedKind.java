@@ -4,6 +4,7 @@ import dev.minidynamo.simulation.SiblingSimulationTest;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.ConditionPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
@@ -24,6 +25,7 @@ public enum SeedKind {
     EARLY(EarlyRemovalPlanGenerator.FIRST_SEED),
     UNEQUAL(UnequalNodesPlanGenerator.FIRST_SEED),
     WAITING(WaitingPlanGenerator.FIRST_SEED),
+    CONDITIONS(ConditionPlanGenerator.FIRST_SEED),
     CARTS(0),
     EARLY_CARTS(EarlyRemovalPlanGenerator.FIRST_SEED),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),

@@ -155,7 +155,10 @@ public final class SiblingSimulation implements SimClusterListener {
     private void take(PlanStep step) {
         switch (step) {
             case PlanStep.Request request -> history.invoke(request);
-            case PlanStep.Batch _, PlanStep.Listing _, PlanStep.Waiting _ ->
+            case PlanStep.Batch _,
+                    PlanStep.Listing _,
+                    PlanStep.Waiting _,
+                    PlanStep.ConditionalClient _ ->
                     throw new IllegalArgumentException("not for carts: " + step);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);

@@ -8,6 +8,7 @@ import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ListChecker;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.simulation.invariants.RoomChecker;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -15,6 +16,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimConditionalClient;
 import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -22,6 +24,7 @@ import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * One run of one plan: the active phase with faults and requests, then healing, then the wait for
@@ -35,6 +38,7 @@ public final class Simulation {
     private static final long QUIET_MILLIS = 60_000;
     private static final long STEP_MILLIS = 500;
     private static final long REAPED_MILLIS = 12_000;
+    private static final long SETTLED_MILLIS = 30_000;
     private static final int LAST_IDS = 2 * PlanStep.Request.SERVED;
 
     /** How long nodes that have just come back may take to know each other. */
@@ -141,6 +145,7 @@ public final class Simulation {
         runFor(ClientHistoryChecker.MAX_MILLIS);
         converge();
         outlastHeldMessages();
+        awaitHiddenKeyRemoval();
         awaitTombstoneRemoval();
         converge(); // a value that has expired since may be gone at some of its owners only
         monitor.deadlines().checkOrder();
@@ -209,6 +214,8 @@ public final class Simulation {
             case PlanStep.Batch batch -> monitor.history().invoke(batch);
             case PlanStep.Listing listing -> monitor.lists().list(listing);
             case PlanStep.Waiting waiting -> monitor.waiting().follow(waiting);
+            case PlanStep.ConditionalClient client ->
+                    new SimConditionalClient(cluster, client, monitor.history()).start();
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
             case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());
@@ -245,22 +252,32 @@ public final class Simulation {
         }
     }
 
+    /** P18: all proposals are settled, and then the hidden keys go like other dead entries. */
+    private void awaitHiddenKeyRemoval() {
+        awaitNone("P18", SETTLED_MILLIS, finalCheck::unsettledProposal);
+        long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
+        awaitNone("P18", removalMillis(), () -> finalCheck.unreaped(Key::isHidden, dead));
+    }
+
     /** P7: nothing keeps a tombstone any more once its grace is over, nor an expired cell. */
     private void awaitTombstoneRemoval() {
         long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
-        long end =
-                cluster.loop.nowMillis()
-                        + SimNodeOptions.graceMillis(plan.spec().comparison())
-                        + REAPED_MILLIS;
-        String left = finalCheck.unreaped(dead);
-        while (!left.isEmpty()) {
-            String unreaped = left;
+        awaitNone("P7", removalMillis(), () -> finalCheck.unreaped(_ -> true, dead));
+    }
+
+    private long removalMillis() {
+        return SimNodeOptions.graceMillis(plan.spec().comparison()) + REAPED_MILLIS;
+    }
+
+    /** Runs until the description of what is left is empty. */
+    private void awaitNone(String promise, long limitMillis, Supplier<String> left) {
+        long end = cluster.loop.nowMillis() + limitMillis;
+        while (!left.get().isEmpty()) {
             InvariantViolation.check(
                     cluster.loop.nowMillis() < end,
-                    "P7",
-                    () -> "after the grace and the heal, " + unreaped);
+                    promise,
+                    () -> "long after the heal, " + left.get());
             runFor(STEP_MILLIS);
-            left = finalCheck.unreaped(dead);
         }
     }
 

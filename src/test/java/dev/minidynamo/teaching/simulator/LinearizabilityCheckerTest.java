@@ -58,6 +58,57 @@ class LinearizabilityCheckerTest {
                 .containsExactly(new LinearizabilityChecker.Contradiction(fish, late));
     }
 
+    private Asked replace(long began, long ended, String expected, String value) {
+        Asked write = new Asked(began, ended);
+        copy.ended("lunch", write, value, write);
+        copy.replaced("lunch", write, expected, value);
+        return write;
+    }
+
+    @Test
+    void onlyOneOfTwoConcurrentWritesMayReplaceAValue() {
+        writeBoth();
+        Asked ann = replace(5, 7, "fish", "rice");
+        assertThat(copy.contradictions()).isEmpty();
+        Asked bob = replace(6, 8, "fish", "stew");
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(ann, bob));
+    }
+
+    @Test
+    void aValueThatWasOverwrittenCannotBeReplaced() {
+        writeBoth();
+        Asked late = replace(5, 6, "soup", "rice");
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(fish, late));
+    }
+
+    @Test
+    void aConcurrentWriteMayFollowTheReplacement() {
+        writeBoth();
+        replace(3, 6, "soup", "rice");
+        read(7, 8, "fish");
+        assertThat(copy.contradictions()).isEmpty();
+    }
+
+    @Test
+    void aValueCannotBeReplacedBeforeItIsWritten() {
+        Asked early = replace(1, 2, "fish", "rice");
+        copy.ended("lunch", fish, "fish", fish);
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(early, fish));
+    }
+
+    @Test
+    void aReplacementWithoutAnAnswerContinuesItsChain() {
+        writeBoth();
+        copy.replaced("lunch", new Asked(3, Long.MAX_VALUE), "soup", "rice");
+        assertThat(copy.contradictions()).isEmpty();
+        Asked late = replace(5, 6, "rice", "stew");
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(fish, late));
+    }
+
     @Test
     void nobodyReadsWhatIsWrittenLater() {
         Asked early = new Asked(1, 2);

@@ -109,6 +109,9 @@ public final class PlanGenerator {
      * added. They can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        if (seed >= ConditionPlanGenerator.FIRST_SEED) {
+            return ConditionPlanGenerator.of(seed, faultKinds);
+        }
         if (seed >= WaitingPlanGenerator.FIRST_SEED) {
             return WaitingPlanGenerator.of(seed, faultKinds);
         }

@@ -1,0 +1,179 @@
+package dev.minidynamo.teaching.simulator.generator;
+
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.PlanStep.Recipe;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Generates plans in which groups of clients contend for keys with conditional writes. The cluster,
+ * most faults, and the requests for all other keys are those of a plan of another kind.
+ */
+public final class ConditionPlanGenerator {
+
+    public static final long FIRST_SEED = 11_000_000_000L;
+
+    /** The first seeds of the other kinds, one of which is drawn. */
+    private static final List<Long> KINDS =
+            List.of(
+                    0L,
+                    0L,
+                    PlanGenerator.MEMBERS,
+                    PlanGenerator.FILES,
+                    PlanGenerator.BACKUPS,
+                    PlanGenerator.SPEEDS);
+
+    /** For each additional key, the recipes from which its clients draw. */
+    private static final List<List<Recipe>> RECIPES =
+            List.of(List.of(Recipe.COUNTER), List.of(Recipe.LOCK), List.of(Recipe.values()));
+
+    /** The faults that interrupt the coordinator of a client. None of them destroys data. */
+    private static final List<FaultKind> INTERRUPTIONS =
+            List.of(
+                    FaultKind.KILL,
+                    FaultKind.PAUSE,
+                    FaultKind.ISOLATE,
+                    FaultKind.CUT_ONE_WAY,
+                    FaultKind.SLOW_LINK);
+
+    /** Above the ids of the other requests, and below those that must be served. */
+    private static final int FIRST_ID = PlanStep.Request.SERVED / 2;
+
+    /** The time for the clients that come after a quiet time. */
+    private static final int LAST_GROUPS_MILLIS = 4_000;
+
+    private final SimRandom random;
+    private final SimClusterSpec base;
+    private final Set<FaultKind> faultKinds;
+    private final List<PlanStep> steps;
+    private int nextId = FIRST_ID;
+
+    private ConditionPlanGenerator(
+            SimRandom random, SimulationPlan base, Set<FaultKind> faultKinds) {
+        this.random = random;
+        this.base = base.spec();
+        this.faultKinds = faultKinds;
+        this.steps = new ArrayList<>(base.steps());
+    }
+
+    static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        SimRandom random = new SimRandom(seed);
+        SimulationPlan base;
+        do {
+            long kind = KINDS.get(random.nextInt(KINDS.size()));
+            base = PlanGenerator.of(kind + random.nextInt((int) PlanGenerator.MEMBERS), faultKinds);
+        } while (!canBeExtended(base));
+        return new ConditionPlanGenerator(random, base, faultKinds).generate(seed);
+    }
+
+    /**
+     * Conditions need quorums that overlap. A plan that relies on hints alone, or that says which
+     * requests must succeed, allows no further faults.
+     */
+    private static boolean canBeExtended(SimulationPlan plan) {
+        SimClusterSpec spec = plan.spec();
+        return spec.r() + spec.w() > spec.n()
+                && spec.comparison() != SimClusterSpec.Comparison.NEVER
+                && plan.steps().stream()
+                        .noneMatch(step ->
+                                step instanceof PlanStep.Request request
+                                        && request.id() >= PlanStep.Request.SERVED);
+    }
+
+    private SimulationPlan generate(long seed) {
+        List<PlanStep> changes =
+                steps.stream().filter(step -> !(step instanceof PlanStep.Request)).toList();
+        for (int i = 4 + random.nextInt(6); i > 0; i--) {
+            addGroup(moment(changes), random.nextInt(RECIPES.size()));
+        }
+        long moreMillis = random.nextInt(3) == 0 ? addGroupsAfterQuietTime() : 0;
+        SimClusterSpec spec = base.extendedBy(RECIPES.size(), moreMillis);
+        steps.sort(Comparator.comparingLong(PlanStep::atMillis));
+        boolean removesEarly = random.nextInt(3) == 0;
+        return new SimulationPlan(
+                seed,
+                removesEarly ? spec.withSizes(SimClusterSpec.Sizes.NEARLY_FULL) : spec,
+                steps);
+    }
+
+    /** Adds clients that come while or after dead entries are removed; returns the added time. */
+    private long addGroupsAfterQuietTime() {
+        long quietMillis = SimNodeOptions.GRACE_MILLIS + random.nextInt(10_000);
+        for (int key = 0; key < RECIPES.size(); key++) {
+            addGroup(base.activeMillis() + quietMillis + random.nextInt(1_000), key);
+        }
+        return quietMillis + LAST_GROUPS_MILLIS;
+    }
+
+    /** Returns any time of the plan, or one around the start or the end of a change. */
+    private long moment(List<PlanStep> changes) {
+        int latest = (int) base.activeMillis() - 500;
+        if (changes.isEmpty() || random.nextInt(3) == 0) {
+            return random.nextInt(latest);
+        }
+        PlanStep change = changes.get(random.nextInt(changes.size()));
+        long lasts = change instanceof PlanStep.Fault fault ? fault.millis() : 0;
+        long at = change.atMillis() + (random.nextInt(2) == 0 ? 0 : lasts) - random.nextInt(200);
+        return Math.max(0, Math.min(latest, at));
+    }
+
+    /** Adds clients that begin together, and a list while the key has its hidden keys. */
+    private void addGroup(long atMillis, int key) {
+        List<Recipe> recipes = RECIPES.get(key);
+        for (int i = 1 + random.nextInt(4); i > 0; i--) {
+            int node = random.nextInt(base.nodes());
+            int requests = 4 + random.nextInt(16);
+            steps.add(
+                    new PlanStep.ConditionalClient(
+                            atMillis + random.nextInt(5),
+                            nextId,
+                            requests,
+                            node,
+                            base.keys() + key,
+                            recipes.get(random.nextInt(recipes.size()))));
+            nextId += requests;
+            if (random.nextInt(4) == 0) {
+                interrupt(atMillis + random.nextInt(100), node);
+            }
+        }
+        steps.add(
+                new PlanStep.Listing(
+                        atMillis + random.nextInt(100),
+                        random.nextInt(base.nodes()),
+                        /* prefix= */ "",
+                        /* start= */ "",
+                        /* end= */ "",
+                        /* reverse= */ random.nextInt(2) == 0,
+                        /* limit= */ 100,
+                        /* strict= */ true,
+                        /* quorum= */ 0,
+                        /* withValues= */ false,
+                        /* complete= */ random.nextInt(2) == 0));
+    }
+
+    /** A snapshot is recognised as old only by a peer that has kept running (P13). */
+    private boolean restoresSnapshot() {
+        return steps.stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Fault fault
+                                && fault.kind() == FaultKind.OLD_BACKUP);
+    }
+
+    private void interrupt(long atMillis, int node) {
+        FaultKind kind = INTERRUPTIONS.get(random.nextInt(INTERRUPTIONS.size()));
+        int other = (node + 1 + random.nextInt(base.nodes() - 1)) % base.nodes();
+        long millis = 200L + random.nextInt(1_000);
+        long delayMillis = kind == FaultKind.SLOW_LINK ? 20 + random.nextInt(500) : 0;
+        if (faultKinds.contains(kind) && !(kind == FaultKind.KILL && restoresSnapshot())) {
+            steps.add(new PlanStep.Fault(atMillis, kind, node, other, millis, delayMillis));
+        }
+    }
+}
