@@ -1,5 +1,10 @@
 package dev.minidynamo.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.store.model.Key;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -11,5 +16,19 @@ import java.util.List;
  */
 public record HintPage(List<Entry> hints, @Nullable Integer cursor) {
 
-    public record Entry(byte[] key, CellPreview cell) {}
+    /**
+     * One hint.
+     *
+     * @param role "ballot" or "proposal" if the key is hidden; otherwise null
+     */
+    public record Entry(
+            byte[] key,
+            CellPreview cell,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String role) {
+
+        public static Entry of(Key key, CellPreview cell) {
+            HiddenKey role = HiddenKey.roleOf(key);
+            return new Entry(key.bytes(), cell, role == null ? null : role.word());
+        }
+    }
 }

@@ -120,10 +120,16 @@ public record NodeReport(
     }
 
     public long hintsFor(String target) {
-        return hints.targets().stream()
-                .filter(status -> status.target().value().equals(target))
-                .mapToLong(HintStatus.Target::count)
-                .sum();
+        return statusOfHintsFor(target).mapToLong(HintStatus.Target::count).sum();
+    }
+
+    /** Like {@link #hintsFor}, but without ballots and proposals. */
+    public long clientHintsFor(String target) {
+        return statusOfHintsFor(target).mapToLong(HintStatus.Target::clientKeys).sum();
+    }
+
+    private Stream<HintStatus.Target> statusOfHintsFor(String target) {
+        return hints.targets().stream().filter(status -> status.target().value().equals(target));
     }
 
     /**

@@ -12,7 +12,7 @@ public record ConditionHeader(String name, String value) {
             throw new ClientException(
                     ClientException.Kind.INVALID,
                     "the tag of the condition is empty; give the version that \"get --json\""
-                        + " prints, or * for any value");
+                            + " prints, or * for any value");
         }
     }
 

@@ -123,7 +123,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                     "an earlier attempt may have been stored"
                             + (status() == 412
                                     ? ", and may itself have made the condition false; read the key"
-                                          + " to see whether the write has taken effect"
+                                            + " to see whether the write has taken effect"
                                     : "; the last one failed: " + reason());
             problem.put("detail", detail);
             if (status() == 412 && problem.has("why")) { // with explain=true

@@ -46,7 +46,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
 
         String describe() {
             String compare = partitions > 0 ? partitions + " partitions to compare" : "";
-            String handOver = keys > 0 ? keys + " keys to hand over" : "";
+            String handOver = keys > 0 ? keys + " copies to hand over" : "";
             String both = compare + (partitions > 0 && keys > 0 ? ", " : "") + handOver;
             return both.isEmpty() ? "-" : both;
         }

@@ -55,7 +55,7 @@ public final class PutCommand extends AbstractKeyCommand {
             paramLabel = "TAG",
             description =
                     "Store only if the key's value has this version, which get --json prints; *"
-                        + " means any value. Otherwise the exit status is 4.")
+                            + " means any value. Otherwise the exit status is 4.")
     private @Nullable String ifMatch;
 
     @Option(

@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.SecondProcessAdvisor;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
@@ -88,6 +89,7 @@ public final class StatusCommand extends AbstractRingCommand {
         });
         String difference = BuildVersion.difference(versions);
         printTable(rows);
+        explainHiddenHints(reports.values());
         processesToStop(reports.values()).forEach(this::warnInResult);
         if (difference != null) {
             warnInResult("The versions differ: " + difference + ".");
@@ -177,6 +179,18 @@ public final class StatusCommand extends AbstractRingCommand {
                         .map(node -> node.id().value())
                         .filter(silentIds::contains)
                         .toList();
+    }
+
+    private void explainHiddenHints(Collection<NodeReport> reports) {
+        long hints =
+                reports.stream()
+                        .flatMap(report -> report.hints().targets().stream())
+                        .mapToLong(HintStatus.Target::hidden)
+                        .sum();
+        if (hints > 0) {
+            printEscaped(
+                    "Ballots and proposals of conditional writes among the hints: " + hints + ".");
+        }
     }
 
     /** Says which process to stop if two run as one member. A replaced machine knows best. */

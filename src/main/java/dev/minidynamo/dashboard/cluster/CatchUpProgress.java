@@ -54,13 +54,16 @@ public record CatchUpProgress(@Nullable Integer percent, long lackingKeys) {
                         lacking));
     }
 
-    /** Returns the number of hints that one node keeps for another, unless all are young. */
+    /**
+     * Returns the number of clients' keys for which one node keeps a hint for another, unless all
+     * hints are young.
+     */
     static long missedWrites(NodeReport keeper, NodeId node) {
         return keeper.hints().targets().stream()
                 .filter(hints ->
                         hints.target().equals(node)
                                 && hints.oldestAgeMillis() >= MIN_HINT_AGE_MILLIS)
-                .mapToLong(HintStatus.Target::count)
+                .mapToLong(HintStatus.Target::clientKeys)
                 .sum();
     }
 
@@ -80,7 +83,8 @@ public record CatchUpProgress(@Nullable Integer percent, long lackingKeys) {
             double share = ownership.applyAsDouble(entry.getKey());
             StoreStatus store = entry.getValue().store();
             double notOwned =
-                    (double) entry.getValue().antiEntropy().strays() / Math.max(1, store.keys());
+                    (double) entry.getValue().antiEntropy().strays()
+                            / Math.max(1, store.keys() + store.hiddenKeys());
             most = Math.max(most, share == 0 ? 0 : store.liveKeys() * (1 - notOwned) / share);
         }
         return most;

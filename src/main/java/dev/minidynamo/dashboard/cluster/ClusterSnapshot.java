@@ -95,6 +95,11 @@ public record ClusterSnapshot(
         return nodes.stream().mapToLong(keeper -> keeper.report().hintsFor(node)).sum();
     }
 
+    /** Like {@link #hintsFor}, but without ballots and proposals. */
+    public long clientHintsFor(String node) {
+        return nodes.stream().mapToLong(keeper -> keeper.report().clientHintsFor(node)).sum();
+    }
+
     /** Returns the nodes that keep hints for {@code node}. */
     public List<String> keepersFor(String node) {
         return nodes.stream()

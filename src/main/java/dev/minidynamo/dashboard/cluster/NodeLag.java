@@ -34,7 +34,7 @@ public record NodeLag(boolean behind, long keys, Accuracy accuracy) {
                                 .mapToLong(
                                         keeper -> CatchUpProgress.missedWrites(keeper.report(), id))
                                 .sum()
-                        : cluster.hintsFor(node.id());
+                        : cluster.clientHintsFor(node.id());
         Optional<CatchUpProgress> progress = cluster.catchUpOf(node);
         boolean behind = missed > 0 || progress.isPresent();
         long counted = Math.max(missed, progress.map(CatchUpProgress::lackingKeys).orElse(0L));
@@ -69,7 +69,8 @@ public record NodeLag(boolean behind, long keys, Accuracy accuracy) {
                 cluster.nodes().stream()
                         .map(NodeSnapshot::report)
                         .mapToLong(report ->
-                                Math.max(report.store().keys(), report.hintsFor(node.value())))
+                                Math.max(
+                                        report.store().keys(), report.clientHintsFor(node.value())))
                         .max()
                         .orElse(0);
         return Math.min(keys, allKeys);

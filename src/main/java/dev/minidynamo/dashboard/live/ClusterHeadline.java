@@ -18,12 +18,26 @@ import java.util.stream.Collectors;
 public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     String text() {
-        return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + repeatedKeys());
+        return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
     }
 
-    /** Explains why there are more hints than keys: several nodes keep a hint of the same key. */
-    private String repeatedKeys() {
+    /**
+     * Explains why there are more hints than keys: several nodes keep a hint of the same key, or
+     * some hints are for hidden keys.
+     */
+    private String contentOfHints() {
         long hints = snapshot.hints();
+        long hidden =
+                hints
+                        - snapshot.nodes().stream()
+                                .map(NodeSnapshot::id)
+                                .mapToLong(snapshot::clientHintsFor)
+                                .sum();
+        if (hidden > 0) {
+            return " ("
+                    + DisplayFormat.number(hidden)
+                    + (hidden == 1 ? " is a ballot or proposal)" : " are ballots or proposals)");
+        }
         long keys = snapshot.copies().keysOfHints(hints, _ -> true);
         return keys < hints ? " (" + DisplayFormat.count(keys, "key") + ")" : "";
     }

@@ -113,6 +113,16 @@ public record HintsAndDiskColumn(
                         "to receive",
                         "hints that are kept for it on " + keepers,
                         Weight.NOTABLE);
+        long hidden = count - snapshot.clientHintsFor(node.id());
+        if (hidden > 0) {
+            return List.of(
+                    hints,
+                    Measure.of(
+                            hidden,
+                            "internal",
+                            "the ballots and proposals of conditional writes among these hints",
+                            Weight.USUAL));
+        }
         long keys = snapshot.copies().keysOfHints(count, node.view().id()::equals);
         if (keys == count) {
             return List.of(hints);

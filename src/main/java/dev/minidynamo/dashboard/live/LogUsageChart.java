@@ -128,7 +128,8 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
         return Measure.of(
                 log.records(),
                 log.records() == 1 ? "record" : "records",
-                "each write appends a record to the log",
+                "each write appends a record to the log; a conditional write also appends records"
+                        + " for its ballot and proposal",
                 Weight.USUAL);
     }
 

@@ -97,7 +97,10 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
         NodeId id = node.view().id();
         if (id.equals(ring.members().leaving())) {
             long left = node.report().antiEntropy().strays();
-            return "leaving, " + DisplayFormat.count(left, "key") + " left to hand over";
+            return "leaving, "
+                    + DisplayFormat.number(left)
+                    + (left == 1 ? " copy" : " copies")
+                    + " left to hand over";
         }
         if (!node.awaited().isEmpty()) {
             return "waits for " + DisplayFormat.list(node.awaited());

@@ -72,6 +72,7 @@ final class DebugResponseBuilder {
         json.put("keys", status.liveKeys());
         json.put("tombstones", status.tombstones());
         json.put("expired", status.expired());
+        json.put("hidden_keys", status.hiddenKeys());
         json.put("key_memory_bytes", status.indexBytes());
         json.put("key_memory_limit_bytes", status.indexBytesMost());
         json.put("dead_entries_memory_bytes", status.deadIndexBytes());

@@ -69,9 +69,10 @@ final class LocalCopiesReader {
     void report(List<Key> wanted, Consumer<LocalCopiesReport> done) {
         IndexedCellLog store = node.store().cells();
         Set<Key> keys = recentKeys();
-        keys.addAll(wanted);
+        wanted.stream().filter(key -> !key.isHidden()).forEach(keys::add);
         boolean complete =
-                keys.stream().filter(key -> store.entry(key) != null).count() == store.entries();
+                keys.stream().filter(key -> store.entry(key) != null).count()
+                        == store.entries() - store.hiddenEntries();
         long hintsReceived = changes.hintsReceived();
         LogSpaceMap layout = node.store().upkeep().layout();
         StoreStatus.Start start = node.store().status().start();
@@ -213,8 +214,7 @@ final class LocalCopiesReader {
                 page.entries().stream().map(IndexEntry::key).toList(),
                 found -> {
                     List<HintPage.Entry> hints = new ArrayList<>();
-                    found.forEach(
-                            (key, held) -> hints.add(new HintPage.Entry(key.bytes(), held.cell)));
+                    found.forEach((key, held) -> hints.add(HintPage.Entry.of(key, held.cell)));
                     done.accept(new HintPage(hints, more ? page.nextLeaf() : null));
                 });
     }

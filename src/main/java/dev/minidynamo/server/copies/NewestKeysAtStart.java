@@ -43,7 +43,9 @@ final class NewestKeysAtStart {
                                 scheduler,
                                 leaf -> log.page(Long.MAX_VALUE, leaf, ENTRIES_PER_STEP),
                                 (entries, next) -> {
-                                    entries.forEach(this::offer);
+                                    entries.stream()
+                                            .filter(entry -> !entry.key().isHidden())
+                                            .forEach(this::offer);
                                     next.run();
                                 },
                                 done),

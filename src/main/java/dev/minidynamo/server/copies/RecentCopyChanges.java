@@ -65,7 +65,7 @@ final class RecentCopyChanges {
                 hintsReceived++;
             }
             boolean unchanged = repair && Objects.equals(before, store.entry(write.key()));
-            if (reply instanceof Reply.Written && !unchanged) {
+            if (reply instanceof Reply.Written && !unchanged && !write.key().isHidden()) {
                 add(from, write);
             }
             onReply.accept(reply);

@@ -240,7 +240,7 @@ final class NodeMetrics {
                 new MetricDefinition(
                         "dynamo.strays",
                         "keys",
-                        "Copies of keys on this node that it no longer owns"),
+                        "Copies of keys, ballots and proposals that this node no longer owns"),
                 status -> status.antiEntropy().strays());
         node.gauge(
                 new MetricDefinition(

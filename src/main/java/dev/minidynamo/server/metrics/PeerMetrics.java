@@ -139,7 +139,10 @@ final class PeerMetrics {
 
     private static void hints(StatusMeterRegistrar<HintStatus.Target> meters) {
         meters.gauge(
-                new MetricDefinition("dynamo.hints", "hints", "Hints held for a peer"),
+                new MetricDefinition(
+                        "dynamo.hints",
+                        "hints",
+                        "Hints held for a peer, including ballots and proposals"),
                 HintStatus.Target::count);
         meters.gauge(
                 new MetricDefinition("dynamo.hint", "bytes", "Bytes of the hints held for a peer"),

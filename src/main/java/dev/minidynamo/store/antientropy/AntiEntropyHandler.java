@@ -50,7 +50,7 @@ public final class AntiEntropyHandler {
     private final Scheduler scheduler;
     private final Clock clock;
 
-    /** The number of cells that each peer has fetched from this node. */
+    /** The number of cells of clients' keys that each peer has fetched from this node. */
     private final Map<NodeId, Long> cellsSent = new TreeMap<>();
 
     AntiEntropyHandler(
@@ -129,7 +129,8 @@ public final class AntiEntropyHandler {
             List<KeyCell> cells = new ArrayList<>();
             Runnable done =
                     () -> {
-                        cellsSent.merge(from, (long) cells.size(), Long::sum);
+                        long keys = cells.stream().filter(cell -> !cell.key().isHidden()).count();
+                        cellsSent.merge(from, keys, Long::sum);
                         onReply.accept(new Reply.Cells(cells));
                     };
             read(

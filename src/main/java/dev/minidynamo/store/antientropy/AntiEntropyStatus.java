@@ -23,7 +23,7 @@ import java.util.Objects;
  *     partitions
  * @param buriedAsReaped the number of old copies that the node dropped, because its folder was from
  *     before a removal of tombstones
- * @param strays the number of copies that the node no longer owns
+ * @param strays the number of copies that the node no longer owns, ballots and proposals included
  * @param straysHandedOver the number of copies that the node no longer owned and has handed over to
  *     their owners since it started
  * @param pullingMany whether a comparison is fetching many keys now

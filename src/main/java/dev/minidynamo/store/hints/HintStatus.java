@@ -34,6 +34,7 @@ public record HintStatus(
     /**
      * The hints for one target, and the counters for this target since the node started.
      *
+     * @param hidden the part of {@code count} that is ballots and proposals; 0 from older nodes
      * @param overflowed the number of hints that were refused because the limit was reached
      * @param setAside the number of hints that the target could not read
      * @param damaged the number of hints, or parts of the log, that failed their checksum
@@ -43,6 +44,7 @@ public record HintStatus(
     public record Target(
             NodeId target,
             long count,
+            long hidden,
             long bytes,
             long oldestAgeMillis,
             long logBytes,
@@ -57,5 +59,11 @@ public record HintStatus(
             long failed,
             int window,
             String lastProblem,
-            boolean full) {}
+            boolean full) {
+
+        /** Returns the number of hints for clients' keys. */
+        public long clientKeys() {
+            return count - hidden;
+        }
+    }
 }

@@ -64,8 +64,16 @@ public final class SetAsideFolder {
         return failure;
     }
 
-    /** Writes cells; {@code done} gets true once they are durable, and false if that has failed. */
-    public void add(List<KeyCell> cells, Consumer<Boolean> done) {
+    /**
+     * Writes cells; {@code done} gets true once they are durable, and false if that has failed.
+     * Hidden keys are left out, because a write is acknowledged only once its own key has it.
+     */
+    public void add(List<KeyCell> dropped, Consumer<Boolean> done) {
+        List<KeyCell> cells = dropped.stream().filter(cell -> !cell.key().isHidden()).toList();
+        if (cells.isEmpty()) {
+            environment.scheduler().execute(() -> done.accept(true));
+            return;
+        }
         boolean spaceShort = reserve.isShort();
         environment
                 .backgroundWorker()

@@ -65,7 +65,8 @@ public record StoreStatus(
     /**
      * What the store found on disk when it last started. The notes are sentences for the operator.
      *
-     * @param snapshotKeys the number of keys in the snapshot; null if no snapshot was loaded
+     * @param snapshotKeys the number of clients' keys in the snapshot; null if no snapshot was
+     *     loaded
      */
     public record Start(
             long millis, @Nullable Long snapshotKeys, RecoveryResult recovery, List<String> notes) {

@@ -64,7 +64,7 @@ class ConditionalCommandsTest extends CommandLineFixture {
         assertThat(atNode("put seat bob --if-absent")).isEqualTo(4);
         assertOneSentence(
                 "the condition is false, so nothing was changed: the key has a value with the"
-                    + " version "
+                        + " version "
                         + tag
                         + ".");
         assertThat(jsonOf("put seat bob --if-absent", 4).at("/problem/outcome").asString())

@@ -53,7 +53,7 @@ class NodesCommandTest extends CommandLineFixture {
         assertThat(out.toString().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "node address share state left to move",
-                        "n1 127.0.0.1:1 66 % up 7 keys to hand over",
+                        "n1 127.0.0.1:1 66 % up 7 copies to hand over",
                         "n2 127.0.0.1:2 34 % no answer -");
     }
 

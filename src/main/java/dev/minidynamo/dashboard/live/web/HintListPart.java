@@ -6,6 +6,7 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,22 @@ class HintListPart {
         }
     }
 
-    /** One line of the list of hints. */
-    public record ListedHint(EncodedKey key, List<ValueLabel> values, long writtenMillis) {
+    /**
+     * One line of the list of hints.
+     *
+     * @param role "ballot" or "proposal" if the hint is for that hidden key of {@code key};
+     *     otherwise null
+     */
+    public record ListedHint(
+            EncodedKey key, @Nullable String role, List<ValueLabel> values, long writtenMillis) {
 
         static ListedHint of(HintPage.Entry hint) {
             return new ListedHint(
-                    EncodedKey.of(Key.of(hint.key())),
-                    ValueLabel.of(hint.cell()),
+                    EncodedKey.of(HiddenKey.clientKeyOf(Key.of(hint.key()))),
+                    hint.role(),
+                    hint.role() == null
+                            ? ValueLabel.of(hint.cell())
+                            : List.of(new ValueLabel("internal", false)),
                     hint.cell().version().wallMillis());
         }
     }

@@ -149,6 +149,11 @@ public final class KeyIndex {
         return liveBytesBySegment.getOrDefault(segment, 0L);
     }
 
+    /** Returns the number of entries that are not hidden, dead ones included. */
+    public long clientKeys() {
+        return entries - hiddenEntries;
+    }
+
     public long hiddenEntries() {
         return hiddenEntries;
     }
@@ -160,7 +165,7 @@ public final class KeyIndex {
 
     /** Returns the number of clients' keys with a value that has not expired. */
     public long liveKeys(long wallMillis) {
-        return entries - hiddenEntries - deletedKeys() - expiries.passed(wallMillis).entries();
+        return clientKeys() - deletedKeys() - expiries.passed(wallMillis).entries();
     }
 
     /** Returns the totals of the tombstones, the expired values and the ballots. */

@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads the keys of {@link OfflineFolder}s in key order. It merges all copies, hints and values
- * that were set aside by {@link CellMerge}, as replicas do. Damage is skipped, and reported to the
- * folder.
+ * Reads the clients' keys of {@link OfflineFolder}s in key order. It merges all copies, hints and
+ * values that were set aside by {@link CellMerge}, as replicas do. Damage is skipped, and reported
+ * to the folder.
  *
  * <p>A log is not in key order, and the folders of a cluster can have more keys than one node. So
  * each pass reads all logs for one {@link OfflineKeyRange}. Less memory only means more passes.

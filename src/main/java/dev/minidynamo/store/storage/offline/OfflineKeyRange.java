@@ -61,7 +61,8 @@ final class OfflineKeyRange {
 
     void add(Source source, CellRecord record, long position, int frameBytes) {
         Key key = record.key();
-        if (!key.startsWith(prefix)
+        if (key.isHidden()
+                || !key.startsWith(prefix)
                 || (first != null && key.compareTo(first) < 0)
                 || (firstLeftOut != null && key.compareTo(firstLeftOut) >= 0)) {
             return;

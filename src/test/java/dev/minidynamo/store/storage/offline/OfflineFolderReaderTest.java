@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Proposal;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.SetAsideFolder;
@@ -128,6 +130,24 @@ class OfflineFolderReaderTest {
             assertThat(offline).as("seed " + seed).isNotEmpty().isEqualTo(started);
             assertThat(damage).isEmpty();
         }
+    }
+
+    @Test
+    void hiddenKeysAreNeitherSetAsideNorCountedThere() throws IOException {
+        StoreFixture fixture = new StoreFixture(1).open();
+        KeyCell proposal =
+                new KeyCell(
+                        HiddenKey.PROPOSAL.of(key("seat")),
+                        new Proposal(version(2), live(2, "Ann")).toCell());
+        List<Boolean> mayBeDropped = new ArrayList<>();
+
+        fixture.store().setAside().add(List.of(proposal), mayBeDropped::add);
+        setAside(fixture, proposal, new KeyCell(key("seat"), live(1, "free")));
+
+        assertThat(mayBeDropped).containsExactly(true);
+        assertThat(fixture.store().setAside().status().values()).isOne();
+        fixture.killProcess();
+        assertThat(read(fixture.disk)).containsOnlyKeys(key("seat"));
     }
 
     @Test
