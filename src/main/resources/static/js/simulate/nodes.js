@@ -12,8 +12,9 @@ export function drawNode(film, node, event, key, owners) {
   const { x, y, r } = placeOf(film, node);
   const order = owners.indexOf(node);
   const held = state.copies[key] ?? -1;
+  const hidden = hiddenCells(film, state, key);
   const label = `${film.nodes[node]}, ${state.condition}${held < 0 ? "" : `, holds ${film.versions[held].value}`}`;
-  const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], label) });
+  const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], [label, ...hidden].join(", ")) });
   group.append(draw("circle", { r, class: "body" }), draw("text", { class: "name", dy: -r * 0.27 }, film.nodes[node]));
   if (held >= 0) group.append(copy(film, held, newest(film, event, key), r));
   const word = wordOf(state);
@@ -22,7 +23,8 @@ export function drawNode(film, node, event, key, owners) {
   // Messages fly between the nodes, so hints lie on the side that faces away from them.
   const [outwards, away] = [y > CENTRE + 1 ? 0 : (x - CENTRE) * 0.3, y < CENTRE - 1 ? -1 : 1];
   const gap = away < 0 && state.clockMillis ? 42 : 22;
-  notes(film, state, key).forEach((text, i) => group.append(note(text, outwards, away * (r + gap + 36 * i))));
+  hidden.forEach((text, i) => group.append(moved(chip(text, 20, { class: "hidden" }), 0, away * (r + gap - 6 + 30 * i))));
+  notes(film, state, key).forEach((text, i) => group.append(note(text, outwards, away * (r + gap + 30 * hidden.length + 36 * i))));
   if (state.clockMillis) group.append(moved(chip(clock(state.clockMillis), 22, { class: "clock" }), r * 0.5, -r - 4));
   return group;
 }
@@ -47,6 +49,12 @@ function copy(film, held, rank, r) {
   const first = Math.ceil(values.length / 2);
   const lines = [values.slice(0, first).join(" + "), `+ ${values.slice(first).join(" + ")}`];
   return draw("g", {}, ...lines.map((line, i) => moved(chip(shortened(line, LINE), 15, attributes), 0, r * 0.03 + 22 * i)));
+}
+
+// The labels of the key's ballot and, until it is cleared, of its proposal.
+function hiddenCells(film, state, key) {
+  const held = film.keys.map(({ clientKey }, i) => clientKey === key && film.versions[state.copies[i]]);
+  return held.filter((version) => version && !version.deleted).map(({ value }) => shortened(value, 24));
 }
 
 const notes = (film, state, key) => state.hints.filter((hint) => hint.key === key).slice(0, 2).map((hint) => `for ${film.nodes[hint.target]}: ${shortened(film.versions[hint.version].value, 20)}`);

@@ -60,7 +60,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
                 new ReplayRecordingBuilder(
                         cluster.names,
                         keys.stream().map(Key::utf8).toList(),
-                        new StateChangeText(cluster.names, keys, versions));
+                        new StateChangeText(
+                                cluster.names, keys.stream().map(Key::utf8).toList(), versions));
         builder.showMessages();
     }
 
@@ -294,6 +295,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
     }
 
     private static Recording.Place placeOf(String key) {
-        return new Recording.Place(key, 360.0 * CourseNode.position(key) / CourseNode.RING_SIZE);
+        return new Recording.Place(
+                key, 360.0 * CourseNode.position(key) / CourseNode.RING_SIZE, -1);
     }
 }

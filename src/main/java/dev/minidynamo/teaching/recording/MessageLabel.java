@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -27,11 +28,20 @@ public record MessageLabel(String kind, String label, String text) {
     /** The answer to a client whose write has succeeded. */
     public static final MessageLabel WRITTEN = new MessageLabel(YES, "done", "it is written");
 
+    /** The answer to a client whose write was refused because of its condition. */
+    public static final MessageLabel CONDITION_FAILED =
+            new MessageLabel(NO, "412", "the condition is false (412), so this write is refused");
+
     private static final List<String> LEVELS =
             List.of("the root", "the groups", "the partitions", "the leaves");
 
     public Recording.Message message(int from, int to, int sent, int arrived) {
         return new Recording.Message(from, to, sent, arrived, kind, label, text);
+    }
+
+    /** Returns the label of a client's write as that of a conditional write. */
+    public MessageLabel withCondition() {
+        return new MessageLabel(kind, label, text + ", with a condition");
     }
 
     public static MessageLabel of(Request request) {
@@ -40,6 +50,15 @@ public record MessageLabel(String kind, String label, String text) {
             case Request.Update update ->
                     new MessageLabel(
                             WRITE, "change", "change " + update.key() + " and assign a version");
+            case Request.Read(Key key, _, _) when key.isHidden() ->
+                    new MessageLabel(
+                            ASK,
+                            HiddenCellText.role(key) + "?",
+                            "which "
+                                    + HiddenCellText.role(key)
+                                    + " do you have for "
+                                    + HiddenKey.clientKeyOf(key)
+                                    + "?");
             case Request.Read read -> new MessageLabel(ASK, "?", "what is " + read.key() + "?");
             case Request.Ping _ -> new MessageLabel(ASK, "♥", "are you there?");
             case Request.TreeHashes hashes ->
@@ -73,7 +92,25 @@ public record MessageLabel(String kind, String label, String text) {
                             case READ_REPAIR -> "yours is old: " + what;
                             case ANTI_ENTROPY -> "copy " + what;
                         };
-        return new MessageLabel(WRITE, RecordedVersionTable.label(write.cell()), text);
+        return new MessageLabel(WRITE, labelOf(write.key(), write.cell()), text);
+    }
+
+    private static String labelOf(Key key, Cell cell) {
+        if (!key.isHidden()) {
+            return RecordedVersionTable.label(cell);
+        }
+        return cell instanceof Cell.Tombstone ? "cleared" : HiddenCellText.role(key);
+    }
+
+    /** Returns the label of a reply. Only its request shows whether it is about a hidden key. */
+    public static MessageLabel of(Request request, Reply reply) {
+        if (request instanceof Request.Read(Key key, _, _)
+                && key.isHidden()
+                && reply instanceof Reply.Found(Cell cell)) {
+            return new MessageLabel(
+                    YES, labelOf(key, cell), "I have " + HiddenCellText.phrase(key, cell));
+        }
+        return of(reply);
     }
 
     public static MessageLabel of(Reply reply) {
@@ -108,9 +145,7 @@ public record MessageLabel(String kind, String label, String text) {
         if (cells.size() == 1) {
             Reply.KeyCell only = cells.getFirst();
             return new MessageLabel(
-                    WRITE,
-                    RecordedVersionTable.label(only.cell()),
-                    assignment(only.key(), only.cell()));
+                    WRITE, labelOf(only.key(), only.cell()), assignment(only.key(), only.cell()));
         }
         String keys = count(cells.size(), "key");
         return new MessageLabel(WRITE, keys, keys);
@@ -118,6 +153,9 @@ public record MessageLabel(String kind, String label, String text) {
 
     /** Returns what a write stores, such as "lunch = pizza". */
     public static String assignment(Key key, Cell cell) {
+        if (key.isHidden()) {
+            return HiddenCellText.phrase(key, cell);
+        }
         return cell.hasValue()
                 ? key + " = " + RecordedVersionTable.text(cell)
                 : "the delete of " + key;

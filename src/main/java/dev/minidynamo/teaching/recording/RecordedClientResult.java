@@ -38,8 +38,14 @@ public record RecordedClientResult(
                             MessageLabel.WRITTEN, true, done.version(), done.rounds().strict());
             case WriteOutcome.Rejected failure -> failure(failure.why());
             case WriteOutcome.Conflict failure -> failure(failure.why());
-            case WriteOutcome.ConditionFailed _ -> failure("the condition is false");
-            case WriteOutcome.Indeterminate _, WriteOutcome.Unsettled _, WriteOutcome.DiskFull _ ->
+            case WriteOutcome.ConditionFailed _ -> unknown(MessageLabel.CONDITION_FAILED);
+            case WriteOutcome.Unsettled unsettled ->
+                    unknown(
+                            new MessageLabel(
+                                    MessageLabel.NO,
+                                    "perhaps",
+                                    "the outcome is unknown, because " + unsettled.why()));
+            case WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->
                     unknown(new MessageLabel(MessageLabel.NO, "perhaps", "too few nodes have it"));
         };
     }

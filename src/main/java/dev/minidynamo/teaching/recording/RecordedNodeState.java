@@ -29,6 +29,14 @@ public record RecordedNodeState(
     public record Hint(int key, int target, int version) {}
 
     /**
+     * Returns the number of the version that the node holds; {@link #NOTHING} for a key that the
+     * recording got later.
+     */
+    public int copyOf(int key) {
+        return key < copies.size() ? copies.get(key) : NOTHING;
+    }
+
+    /**
      * The state of another node according to this node's failure detector.
      *
      * @param word up, suspect or down; empty for the node itself and for nodes that it does not

@@ -4,6 +4,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanStep;
 
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,22 @@ public final class RecordedVersionTable {
     /** The words that the player shows in the place of a value, with another meaning. */
     private static final List<String> RESERVED =
             List.of(
-                    "deleted", "delete", "nothing", "no", "done", "perhaps", "silence", "same", "?",
-                    "–", "✓", "✕");
+                    "deleted",
+                    "delete",
+                    "nothing",
+                    "no",
+                    "done",
+                    "perhaps",
+                    "silence",
+                    "same",
+                    "412",
+                    "ballot",
+                    "proposal",
+                    "cleared",
+                    "?",
+                    "–",
+                    "✓",
+                    "✕");
 
     private final List<Copy> copies = new ArrayList<>();
     private final Map<Copy, Integer> numbers = new HashMap<>();
@@ -40,10 +55,19 @@ public final class RecordedVersionTable {
     private final Map<Version, Key> keys = new HashMap<>();
 
     /**
+     * Apart from {@link #cells}, because a ballot, its proposal and the new value share one
+     * version.
+     */
+    private final Map<Version, Cell> proposals = new HashMap<>();
+
+    /** What tells the cells of hidden keys apart from others with the same version. */
+    private record Hidden(String label, boolean cleared) {}
+
+    /**
      * The identity of a copy. It includes the siblings, because two nodes can hold different
      * siblings with the same version.
      */
-    private record Copy(Version version, @Nullable Siblings siblings) {
+    private record Copy(Version version, @Nullable Siblings siblings, @Nullable Hidden hidden) {
 
         boolean hasSeen(Version write) {
             return siblings == null ? !write.isNewerThan(version) : siblings.hasSeen(write);
@@ -58,11 +82,43 @@ public final class RecordedVersionTable {
     }
 
     public int numberOf(Version version) {
-        return numberOf(new Copy(version, null));
+        return numberOf(new Copy(version, null, null));
     }
 
     public int numberOf(Siblings siblings) {
-        return numberOf(new Copy(siblings.version(), siblings));
+        return numberOf(new Copy(siblings.version(), siblings, null));
+    }
+
+    /** Returns the number of a copy of any key. */
+    public int numberOf(Key key, Cell cell) {
+        if (key.isHidden()) {
+            return numberOfHidden(key, cell.version(), cell);
+        }
+        return cell instanceof Siblings siblings ? numberOf(siblings) : numberOf(cell.version());
+    }
+
+    /**
+     * Returns the number of a hint without siblings. The hint of a hidden key does not show its
+     * content.
+     */
+    public int numberOfHint(Key key, Version version) {
+        return key.isHidden() ? numberOfHidden(key, version, null) : numberOf(version);
+    }
+
+    /** Returns the number of a hidden key's copy, whose content is known only if it was learned. */
+    int numberOfHidden(IndexEntry entry) {
+        Version version = entry.version();
+        return numberOfHidden(
+                entry.key(),
+                version,
+                entry.tombstone() ? new Cell.Tombstone(version) : proposals.get(version));
+    }
+
+    private int numberOfHidden(Key key, Version version, @Nullable Cell cell) {
+        Hidden hidden =
+                new Hidden(
+                        HiddenCellText.label(key, version, cell), cell instanceof Cell.Tombstone);
+        return numberOf(new Copy(version, null, hidden));
     }
 
     private int numberOf(Copy copy) {
@@ -84,8 +140,12 @@ public final class RecordedVersionTable {
 
     /** Learns a cell and its key, so that vector clocks count only the writes of this key. */
     public void learn(Key key, Cell cell) {
-        learn(cell);
-        keys.put(cell.version(), key);
+        if (!key.isHidden()) {
+            learn(cell);
+            keys.put(cell.version(), key);
+        } else if (HiddenCellText.proposalIn(key, cell) != null) {
+            proposals.put(cell.version(), cell);
+        }
     }
 
     public String labelOf(int number) {
@@ -94,6 +154,9 @@ public final class RecordedVersionTable {
 
     /** Returns a short text for the value of a copy, or "?" if the value is unknown. */
     private String labelOf(Copy copy) {
+        if (copy.hidden != null) {
+            return copy.hidden.label;
+        }
         Cell cell = copy.siblings == null ? cells.get(copy.version) : copy.siblings;
         return cell == null ? "?" : label(cell);
     }
@@ -169,7 +232,12 @@ public final class RecordedVersionTable {
     }
 
     public List<Recording.Version> list() {
-        List<Version> writes = copies.stream().flatMap(Copy::writes).sorted().toList();
+        List<Version> writes =
+                copies.stream()
+                        .filter(copy -> copy.hidden == null)
+                        .flatMap(Copy::writes)
+                        .sorted()
+                        .toList();
         List<Version> all = List.copyOf(new LinkedHashSet<>(writes));
         return copies.stream().map(copy -> describe(copy, ofSameKey(copy.version, all))).toList();
     }
@@ -185,7 +253,7 @@ public final class RecordedVersionTable {
         String label = labelOf(copy);
         return new Recording.Version(
                 label,
-                label.equals("deleted"),
+                copy.hidden == null ? label.equals("deleted") : copy.hidden.cleared,
                 copy.version.writer().value(),
                 (int) writes.stream().filter(copy::hasSeen).count(),
                 copy.siblings == null ? "" : clock(copy.siblings, writes));

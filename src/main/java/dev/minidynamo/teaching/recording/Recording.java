@@ -1,5 +1,8 @@
 package dev.minidynamo.teaching.recording;
 
+import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.store.model.Key;
+
 import java.util.List;
 
 /**
@@ -73,7 +76,22 @@ public record Recording(
      */
     public record Arc(double end, int node) {}
 
-    public record Place(String name, double angle) {}
+    /**
+     * A key, and its position on the ring.
+     *
+     * @param clientKey for a ballot or a proposal, the index of the key to which it belongs;
+     *     otherwise -1. Such keys come last. Replays of older releases lack this field
+     */
+    public record Place(String name, double angle, int clientKey) {
+
+        /** Returns the place of one of the recording's {@code keys}. */
+        public static Place of(String name, Key key, List<Key> keys) {
+            return new Place(
+                    name,
+                    Recording.angle(key.token()),
+                    key.isHidden() ? keys.indexOf(HiddenKey.clientKeyOf(key)) : -1);
+        }
+    }
 
     /**
      * A version of a key.

@@ -1,10 +1,14 @@
 package dev.minidynamo.teaching.recording;
 
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.index.IndexEntry;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
@@ -38,7 +42,10 @@ public class SimClusterRecorder implements SimClusterListener {
 
     private final SimCluster cluster;
     private final List<String> names;
+
+    /** The shown keys, followed by those of their hidden keys that have been written so far. */
     private final List<Key> keys;
+
     private final Set<LessonMessageTopic> topics;
     private final long beganNanos;
     private final RecordedVersionTable versions = new RecordedVersionTable();
@@ -62,16 +69,16 @@ public class SimClusterRecorder implements SimClusterListener {
     private boolean moved;
     private int samples;
 
-    public SimClusterRecorder(SimCluster cluster, List<Key> keys, Set<LessonMessageTopic> topics) {
+    public SimClusterRecorder(
+            SimCluster cluster, List<Key> clientKeys, Set<LessonMessageTopic> topics) {
         this.cluster = cluster;
         this.names = cluster.nodes.stream().map(node -> node.id.value()).toList();
-        this.keys = keys;
+        this.keys = new ArrayList<>(clientKeys);
         this.topics = topics;
         this.beganNanos = cluster.loop.nowNanos();
         this.clientHistory = new RecordedClientHistory(cluster.spec);
-        this.trees = new MerkleWalkRecorder(keys, versions);
-        this.changes =
-                new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
+        this.trees = new MerkleWalkRecorder(clientKeys, versions);
+        this.changes = new StateChangeText(names, keys, versions);
         for (SimNode node : cluster.nodes) {
             boolean beliefs = topics.contains(LessonMessageTopic.HEARTBEATS);
             stateReaders.add(new SimNodeStateReader(cluster, node, keys, versions, beliefs));
@@ -83,16 +90,29 @@ public class SimClusterRecorder implements SimClusterListener {
     @Override
     public void asked(SimNode from, SimNode to, Request request) {
         if (request instanceof Request.Write write) {
-            versions.learn(write.cell());
+            learn(write.key(), write.cell());
+        }
+    }
+
+    private void learn(Key key, Cell cell) {
+        if (!key.isHidden()) {
+            versions.learn(cell);
+            return;
+        }
+        versions.learn(key, cell);
+        if (!keys.contains(key) && keys.contains(HiddenKey.clientKeyOf(key))) {
+            keys.add(key);
         }
     }
 
     @Override
     public void answered(SimNode by, Request request, Reply reply) {
-        if (reply instanceof Reply.Found found) {
+        if (request instanceof Request.Read read && reply instanceof Reply.Found found) {
+            learn(read.key(), found.cell());
+        } else if (reply instanceof Reply.Found found) {
             versions.learn(found.cell());
         } else if (reply instanceof Reply.Cells cells) {
-            cells.cells().forEach(cell -> versions.learn(cell.cell()));
+            cells.cells().forEach(cell -> learn(cell.key(), cell.cell()));
         }
     }
 
@@ -100,7 +120,8 @@ public class SimClusterRecorder implements SimClusterListener {
     public void travels(
             SimNode from, SimNode to, Request request, @Nullable Reply reply, long arrivesNanos) {
         if (topics.contains(LessonMessageTopic.of(request))) {
-            MessageLabel label = reply == null ? MessageLabel.of(request) : MessageLabel.of(reply);
+            MessageLabel label =
+                    reply == null ? MessageLabel.of(request) : MessageLabel.of(request, reply);
             addMessage(from.index, to.index, label, arrivesNanos);
             sentences.add(from.id + " to " + to.id + ": " + label.text());
         }
@@ -176,6 +197,13 @@ public class SimClusterRecorder implements SimClusterListener {
         return held == RecordedNodeState.NOTHING
                 ? value.isEmpty()
                 : versions.labelOf(held).equals(value);
+    }
+
+    /** Whether a node has a ballot, or a proposal that is not cleared, for the first key. */
+    public boolean holds(int node, HiddenKey role) {
+        Node running = cluster.nodes.get(node).node();
+        IndexEntry entry = running == null ? null : running.store().entry(role.of(keys.getFirst()));
+        return entry != null && !entry.tombstone();
     }
 
     /** Describes the visible state of all nodes in sentences. */
@@ -297,7 +325,7 @@ public class SimClusterRecorder implements SimClusterListener {
                 names,
                 new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
                 rings.keySet().stream().map(number -> facts(cluster.ring(number))).toList(),
-                keys.stream().map(SimClusterRecorder::place).toList(),
+                keys.stream().map(key -> Recording.Place.of(key.toString(), key, keys)).toList(),
                 versions.list(),
                 List.copyOf(states.keySet()),
                 List.copyOf(events),
@@ -306,10 +334,6 @@ public class SimClusterRecorder implements SimClusterListener {
                 List.copyOf(steps),
                 clientHistory.clientView(),
                 PuzzleOrRuleVerdict.NONE);
-    }
-
-    private static Recording.Place place(Key key) {
-        return new Recording.Place(key.toString(), Recording.angle(key.token()));
     }
 
     private Recording.Ring facts(Ring ring) {

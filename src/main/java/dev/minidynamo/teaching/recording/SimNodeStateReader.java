@@ -93,6 +93,9 @@ public final class SimNodeStateReader {
     }
 
     private int numberOf(Node running, IndexEntry entry) {
+        if (entry.key().isHidden()) {
+            return versions.numberOfHidden(entry);
+        }
         // Faults of a scenario can depend on the number of disk operations. An additional read
         // would change which operation fails.
         boolean quiet = cluster.plan.steps().isEmpty();
@@ -116,7 +119,7 @@ public final class SimNodeStateReader {
                                         && running.hints().find(keys.get(key))
                                                 instanceof Siblings siblings
                                 ? versions.numberOf(siblings)
-                                : versions.numberOf(held.version());
+                                : versions.numberOfHint(keys.get(key), held.version());
                 hints.add(new Hint(key, target, version));
             }
         }

@@ -1,5 +1,7 @@
 package dev.minidynamo.teaching.recording;
 
+import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 
@@ -7,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Describes in sentences how the state of a node has changed. */
-public record StateChangeText(
-        List<String> nodes, List<String> keys, RecordedVersionTable versions) {
+public record StateChangeText(List<String> nodes, List<Key> keys, RecordedVersionTable versions) {
 
     public List<String> between(int node, RecordedNodeState before, RecordedNodeState now) {
         List<String> sentences = new ArrayList<>();
@@ -23,27 +24,39 @@ public record StateChangeText(
             return sentences;
         }
         for (int key = 0; key < keys.size(); key++) {
-            int held = now.copies().get(key);
-            if (before.copies().isEmpty() ? held >= 0 : held != before.copies().get(key)) {
+            int held = now.copyOf(key);
+            if (held != before.copyOf(key)) {
                 sentences.add(name + " " + holds(keys.get(key), held));
             }
         }
         for (Hint hint : now.hints()) {
             if (!before.hints().contains(hint)) {
-                sentences.add(name + " keeps a hint for " + nodes.get(hint.target()));
+                sentences.add(name + " keeps " + describe(hint));
             }
         }
         for (Hint hint : before.hints()) {
             if (now.hints().stream()
                     .noneMatch(h -> h.target() == hint.target() && h.key() == hint.key())) {
-                sentences.add(name + " no longer has a hint for " + nodes.get(hint.target()));
+                sentences.add(name + " no longer has " + describe(hint));
             }
         }
         addBeliefs(name, before.beliefs(), now.beliefs(), sentences);
         return sentences;
     }
 
-    private String holds(String key, int version) {
+    private String describe(Hint hint) {
+        Key key = keys.get(hint.key());
+        return "a hint for "
+                + nodes.get(hint.target())
+                + (key.isHidden() ? " with a " + HiddenCellText.role(key) : "");
+    }
+
+    private String holds(Key key, int version) {
+        if (key.isHidden()) {
+            return version < 0
+                    ? "holds no " + HiddenCellText.role(key) + " for " + HiddenKey.clientKeyOf(key)
+                    : "holds " + HiddenCellText.phrase(key, versions.labelOf(version));
+        }
         if (version < 0) {
             return "holds nothing for " + key;
         }

@@ -69,8 +69,7 @@ record LatestFault(long micros, ReplayEvent event) {
                                 event instanceof ReplayEvent.Delivery delivery
                                         && concerns(delivery.to()),
                         event ->
-                                event instanceof ReplayEvent.Request request
-                                        && !request.isSuccessful())
+                                event instanceof ReplayEvent.Request request && request.hasFailed())
                 .flatMap(isEffect ->
                         later.stream().filter(chapter -> isEffect.test(chapter.event())))
                 .flatMap(chapter -> Stream.ofNullable(chapter.key()))

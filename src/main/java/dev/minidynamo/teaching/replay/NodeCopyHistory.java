@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Proposal;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
@@ -81,10 +82,12 @@ final class NodeCopyHistory {
 
     /**
      * Remembers the first cell with a version, which is the write itself. Later ones can also
-     * include other siblings.
+     * include other siblings. A ballot or a proposal only shares the write's version.
      */
     private void learn(Key key, Cell cell) {
-        cells.putIfAbsent(cell.version(), new Reply.KeyCell(key, cell));
+        if (!key.isHidden()) {
+            cells.putIfAbsent(cell.version(), new Reply.KeyCell(key, cell));
+        }
     }
 
     /**
@@ -106,7 +109,11 @@ final class NodeCopyHistory {
                 && hintFor == null
                 && exchange.reply() instanceof Reply.Written) {
             Cell before = at(exchange.to(), key, exchange.replied());
-            if (!includes(before, cell)) {
+            boolean clearsProposal =
+                    before != null
+                            && key.isHidden()
+                            && cell.equals(Proposal.clearedUpTo(before.version()));
+            if (clearsProposal || !includes(before, cell)) {
                 Cell now = before == null ? cell : CellMerge.join(before, cell);
                 add(new Change(exchange.replied(), exchange.to(), key, now));
             }

@@ -134,6 +134,7 @@ final class RepairMessageFinder {
                 }
             }
         }
+        all.removeIf(transfer -> transfer.key.isHidden());
         all.sort(Comparator.comparingLong(Transfer::received));
         return all;
     }

@@ -96,7 +96,8 @@ final class RepeatedStepCollapser {
     private static List<List<Object>> kinds(Key key, ReplayEvent event) {
         return switch (event) {
             case ReplayEvent.Request request when !request.isSuccessful() ->
-                    List.of(List.of(key, "failure"));
+                    List.of(List.of(key, request.hasFailed() ? "failure" : "false condition"));
+            case ReplayEvent.ProposedAgain _ -> List.of(List.of(key, "proposal"));
             case ReplayEvent.HintKept hint -> List.of(List.of(key, "hint", hint.target()));
             case ReplayEvent.Delivery delivery -> {
                 List<Object> any = List.of(key, delivery.path(), delivery.to());

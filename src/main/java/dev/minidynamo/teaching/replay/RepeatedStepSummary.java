@@ -30,6 +30,15 @@ final class RepeatedStepSummary {
         List<String> sentences = new ArrayList<>();
         byKey.forEach((key, all) -> {
             sentences.addAll(requests(key, only(ReplayEvent.Request.class, all)));
+            int proposals = only(ReplayEvent.ProposedAgain.class, all).size();
+            if (proposals > 0) {
+                sentences.add(
+                        "An unfinished write of "
+                                + key
+                                + " is proposed again "
+                                + times(proposals)
+                                + ".");
+            }
             sentences.addAll(hints(only(ReplayEvent.HintKept.class, all)));
             sentences.addAll(deliveries(key, only(ReplayEvent.Delivery.class, all)));
         });
@@ -54,14 +63,21 @@ final class RepeatedStepSummary {
         }
         List<String> sentences =
                 new ArrayList<>(List.of("Clients " + DisplayFormat.list(counts) + "."));
-        long failed = all.stream().filter(request -> !request.isSuccessful()).count();
+        long failed = all.stream().filter(ReplayEvent.Request::hasFailed).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");
+        }
+        long refused = all.stream().filter(ReplayEvent.Request::hasFalseCondition).count();
+        if (refused > 0) {
+            sentences.add(
+                    "A write is refused "
+                            + times(refused)
+                            + ", because its condition is false (412).");
         }
         all.reversed().stream()
                 .filter(request -> request.operation() != Operation.READ && request.isSuccessful())
                 .findFirst()
-                .ifPresent(last -> sentences.add(lastWrite(last, failed > 0)));
+                .ifPresent(last -> sentences.add(lastWrite(last, failed + refused > 0)));
         return sentences;
     }
 

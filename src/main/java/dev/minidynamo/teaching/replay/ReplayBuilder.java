@@ -4,6 +4,7 @@ import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER
 
 import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -76,10 +77,9 @@ public final class ReplayBuilder {
         copies.cells().forEach(keyCell -> versions.learn(keyCell.key(), keyCell.cell()));
         this.state = new ReplayState(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
-        List<String> keyNames = keys.stream().map(Key::toString).toList();
+
         this.builder =
-                new ReplayRecordingBuilder(
-                        names, keys, new StateChangeText(names, keyNames, versions));
+                new ReplayRecordingBuilder(names, keys, new StateChangeText(names, keys, versions));
         this.clients = new ReplayRequestTracker(names, rings.getLast().members(), builder);
     }
 
@@ -103,10 +103,22 @@ public final class ReplayBuilder {
         MergedReplayNotes all = MergedReplayNotes.of(collected, _ -> true);
         ReplayKeySelector shown = ReplayKeySelector.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
-        ReplayBuilder replay =
-                new ReplayBuilder(
-                        MergedReplayNotes.of(collected, keys::contains), shown.keys(), defaultRing);
-        return replay.build(shown.fromMicros(), choice);
+        MergedReplayNotes history =
+                MergedReplayNotes.of(collected, key -> keys.contains(HiddenKey.clientKeyOf(key)));
+        return new ReplayBuilder(history, withHiddenKeys(shown.keys(), history), defaultRing)
+                .build(shown.fromMicros(), choice);
+    }
+
+    /** Appends the ballots and proposals that occur in a history. */
+    private static List<Key> withHiddenKeys(List<Key> keys, MergedReplayNotes history) {
+        Stream<Key> noted =
+                Stream.concat(
+                        history.exchanges().stream().map(RecordedRequestAndReply::key),
+                        history.notes().stream()
+                                .flatMap(timed -> Stream.ofNullable(timed.note().key())));
+        return Stream.concat(keys.stream(), noted.filter(Key::isHidden).sorted())
+                .distinct()
+                .toList();
     }
 
     // ---- what changes the picture
@@ -131,7 +143,7 @@ public final class ReplayBuilder {
         history.runs().forEach(run -> at(run.firstMicros(), () -> state.beginsProcess(run.node())));
         ReplayLinkChangeFinder.of(history.notes(), processEvents)
                 .forEach(report -> at(report.micros(), () -> state.applyFaults(report)));
-        keys.forEach(this::planUnknownCopies);
+        keys.stream().filter(key -> !key.isHidden()).forEach(this::planUnknownCopies);
         copies.changes().forEach(change -> at(change.micros(), () -> state.setCopy(change)));
         history.exchanges().forEach(this::plan);
         planNotes();
@@ -210,7 +222,11 @@ public final class ReplayBuilder {
             at(exchange.replyReceived(), () -> builder.addSentence(why));
         } else if (reply != null) {
             addMessage(
-                    to, from, MessageLabel.of(reply), exchange.replied(), exchange.replyReceived());
+                    to,
+                    from,
+                    MessageLabel.of(exchange.request(), reply),
+                    exchange.replied(),
+                    exchange.replyReceived());
         }
         if (exchange.isStored()
                 && exchange.request() instanceof Request.Write(var key, Cell cell, var cause, _)
@@ -288,9 +304,7 @@ public final class ReplayBuilder {
                 quorums,
                 rings.stream().map(ring -> picture(new Ring(ring.members()), places)).toList(),
                 places.stream()
-                        .map(key ->
-                                new Recording.Place(
-                                        VisibleKeyText.of(key), Recording.angle(key.token())))
+                        .map(key -> Recording.Place.of(VisibleKeyText.of(key), key, places))
                         .toList(),
                 versions.list(),
                 List.copyOf(builder.states.keySet()),

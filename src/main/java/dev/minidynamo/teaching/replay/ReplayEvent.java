@@ -25,6 +25,7 @@ sealed interface ReplayEvent {
             String node,
             Operation operation,
             String what,
+            boolean conditional,
             @Nullable MessageLabel answer,
             Storage storedOn)
             implements ReplayEvent {
@@ -32,7 +33,21 @@ sealed interface ReplayEvent {
         boolean isSuccessful() {
             return answer != null && !answer.kind().equals(MessageLabel.NO);
         }
+
+        boolean hasFalseCondition() {
+            return MessageLabel.CONDITION_FAILED.equals(answer);
+        }
+
+        /**
+         * Whether the cluster could not serve the request. A false condition is a regular answer.
+         */
+        boolean hasFailed() {
+            return !isSuccessful() && !hasFalseCondition();
+        }
     }
+
+    /** A node takes up a conditional write that was proposed with an earlier ballot. */
+    record ProposedAgain(String node, String what) implements ReplayEvent {}
 
     /**
      * The nodes that have a write in time.

@@ -2,9 +2,14 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.api.VisibleKeyText;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Proposal;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.recording.HiddenCellText;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
@@ -13,6 +18,7 @@ import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes.TimedNote;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds everything in a history that is worth a step of its own. */
+/**
+ * Finds everything in a history that is worth a step of its own. Hints and repairs of hidden keys
+ * get no step, because they are no writes of clients.
+ */
 final class ReplayEventExtractor {
 
     /** Events that are closer than this look like one to a viewer. */
@@ -52,6 +61,7 @@ final class ReplayEventExtractor {
         ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
         extractor.addProcesses(processEvents);
         extractor.addRequests();
+        extractor.addRenewedProposals();
         extractor.addHints();
         extractor.addSuspicions();
         extractor.addRings();
@@ -92,7 +102,9 @@ final class ReplayEventExtractor {
         }
         WriteHolderFinder writes = new WriteHolderFinder(history, copies);
         for (TimedNote timed : history.notes()) {
-            if (timed.note() instanceof Note.Asked(var call, var key, var operation, var value)) {
+            if (timed.note()
+                    instanceof
+                    Note.Asked(var call, var key, var operation, var value, var conditional)) {
                 String what =
                         operation == Note.Operation.WRITE
                                 ? VisibleKeyText.of(key) + " = " + RecordedVersionTable.text(value)
@@ -117,7 +129,31 @@ final class ReplayEventExtractor {
                 add(
                         timed.micros(),
                         key,
-                        new ReplayEvent.Request(node, operation, what, label, storage));
+                        new ReplayEvent.Request(
+                                node, operation, what, conditional, label, storage));
+            }
+        }
+    }
+
+    /**
+     * Explains why a value can appear after its request has failed, or during the request of
+     * another client.
+     */
+    private void addRenewedProposals() {
+        Set<Version> ballots = new HashSet<>();
+        for (RecordedRequestAndReply exchange : history.exchanges()) {
+            if (exchange.request() instanceof Request.Write(var hidden, var cell, var cause, _)
+                    && cause == Request.Cause.CLIENT
+                    && HiddenCellText.proposalIn(hidden, cell)
+                            instanceof Proposal(Version ballot, Cell proposed)
+                    && !ballot.equals(proposed.version())
+                    && ballots.add(ballot)) {
+                Key key = HiddenKey.clientKeyOf(hidden);
+                add(
+                        exchange.sent(),
+                        key,
+                        new ReplayEvent.ProposedAgain(
+                                exchange.from().value(), MessageLabel.assignment(key, proposed)));
             }
         }
     }
@@ -127,7 +163,7 @@ final class ReplayEventExtractor {
         Map<List<Object>, List<Note.Hint>> known = new HashMap<>();
         Map<List<Object>, ReplayChapter> added = new LinkedHashMap<>();
         for (TimedNote timed : history.notes()) {
-            if (timed.note() instanceof Note.Holds holds) {
+            if (timed.note() instanceof Note.Holds holds && !holds.key().isHidden()) {
                 List<Note.Hint> last = known.put(List.of(timed.node(), holds.key()), holds.hints());
                 List<Note.Hint> before = last == null ? copies.earlierHints(holds) : last;
                 for (Note.Hint hint : holds.hints()) {

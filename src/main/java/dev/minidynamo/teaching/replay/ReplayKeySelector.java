@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.dashboard.copies.TrafficKeys;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
@@ -33,9 +34,9 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
      */
     static ReplayKeySelector of(MergedReplayNotes all, ReplayBuilder.Choice choice) {
         if (choice.key() != null) {
+            Key key = HiddenKey.clientKeyOf(choice.key());
             return new ReplayKeySelector(
-                    List.of(choice.key()),
-                    Math.max(choice.fromMicros(), completeFrom(all, choice.key())));
+                    List.of(key), Math.max(choice.fromMicros(), completeFrom(all, key)));
         }
         List<UsedKey> affected = complete(all, affected(all, choice), choice);
         List<UsedKey> used = complete(all, lastUsed(all, choice), choice);

@@ -25,6 +25,9 @@ final class ReplayNarrator {
                                             + " for %s."
                                     : "%s has not stored %s, so %s keeps it as a hint for %s.")
                             .formatted(target, what, keeper, target);
+            case ReplayEvent.ProposedAgain(var node, var what) ->
+                    "A conditional write is unfinished, so %s proposes %s again with a new ballot."
+                            .formatted(node, what);
             case ReplayEvent.Delivery delivery -> delivery(delivery);
             case ReplayEvent.Repeated repeated -> RepeatedStepSummary.of(repeated);
             case ReplayEvent.Continued(var first, var rest) -> of(first) + " " + of(rest);
@@ -92,7 +95,12 @@ final class ReplayNarrator {
                     case WRITE -> "A client writes ";
                     case DELETE -> "A client deletes ";
                 };
-        String sentence = asked + request.what() + " through " + node + ".";
+        String sentence =
+                asked
+                        + request.what()
+                        + " through "
+                        + node
+                        + (request.conditional() ? ", with a condition." : ".");
         MessageLabel answer = request.answer();
         if (answer == null) {
             return sentence + " No answer has been noted.";

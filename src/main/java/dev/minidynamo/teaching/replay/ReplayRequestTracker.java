@@ -84,7 +84,8 @@ final class ReplayRequestTracker {
 
     void onRequest(MergedReplayNotes.TimedNote timed, int node, Note.Asked asked) {
         if (builder.showsMessages()) {
-            MessageLabel label = labelOf(asked);
+            MessageLabel label =
+                    asked.conditional() ? labelOf(asked).withCondition() : labelOf(asked);
             int question = builder.addMessage(Recording.CLIENT, node, label);
             Request request = new Request(node, asked, label, question, timed.micros());
             open.put(List.of((long) timed.process(), asked.call()), request);

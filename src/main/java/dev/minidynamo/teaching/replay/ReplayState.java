@@ -123,7 +123,7 @@ final class ReplayState {
     void setCopy(NodeCopyHistory.Change change) {
         Cell copy = change.copy();
         replayedNode(change.node()).copies[keys.indexOf(change.key())] =
-                copy == null ? RecordedNodeState.NOTHING : numberOf(copy);
+                copy == null ? RecordedNodeState.NOTHING : versions.numberOf(change.key(), copy);
     }
 
     /** Shows "?" for a copy that no note describes. */
@@ -157,14 +157,8 @@ final class ReplayState {
     private Hint hint(int key, Note.Hint hint) {
         int version =
                 hint.siblings() == null
-                        ? versions.numberOf(hint.version())
-                        : numberOf(hint.siblings());
+                        ? versions.numberOfHint(keys.get(key), hint.version())
+                        : versions.numberOf(hint.siblings());
         return new Hint(key, nodes.indexOf(hint.target()), version);
-    }
-
-    private int numberOf(Cell cell) {
-        return cell instanceof Siblings siblings
-                ? versions.numberOf(siblings)
-                : versions.numberOf(cell.version());
     }
 }

@@ -53,12 +53,13 @@ final class WriteHolderFinder {
     WriteHolderFinder(MergedReplayNotes history, NodeCopyHistory copies) {
         this.copies = copies;
         for (MergedReplayNotes.TimedNote timed : history.notes()) {
-            if (timed.note() instanceof Note.Holds holds) {
+            if (timed.note() instanceof Note.Holds holds && !holds.key().isHidden()) {
                 holds.hints().forEach(hint -> add(timed, holds.key(), hint));
             }
         }
         for (RecordedRequestAndReply exchange : history.exchanges()) {
             if (exchange.request() instanceof Request.Write write
+                    && !write.key().isHidden()
                     && write.cause() == Request.Cause.CLIENT
                     && exchange.reply() instanceof Reply.Written) {
                 timesOf(exchange, write)

@@ -47,7 +47,7 @@ class ReplayNotesJsonTest {
                         1,
                         List.of("cart:"));
         return List.of(
-                new Note.Asked(1, KEY, Note.Operation.WRITE, "x"),
+                new Note.Asked(1, KEY, Note.Operation.WRITE, "x", false),
                 new Note.Told(1, KEY, RecordedClientResult.SILENCE),
                 new Note.Sent(2, KEY, N2, new Request.Write(KEY, LIVE, Request.Cause.HINT, N2)),
                 new Note.Received(2, KEY, N2, new Request.Read(KEY, VERSION, true)),

@@ -254,7 +254,7 @@ class ReplayTest {
     @Test
     void aNodeThatDiedAtAnUnknownTimeIsAlreadyDownAtTheBeginning() {
         NodeId n1 = new NodeId("n1");
-        Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Operation.WRITE, "pizza");
+        Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Operation.WRITE, "pizza", false);
         CollectedReplayNotes.Notes notes =
                 new CollectedReplayNotes.Notes(
                         n1, 1, List.of(new ReplayNotePage.Entry(1, 2_000_000, asked)), List.of());

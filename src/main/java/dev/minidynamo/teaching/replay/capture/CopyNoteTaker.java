@@ -129,7 +129,7 @@ final class CopyNoteTaker {
             return null;
         }
         if (written != null && isAllThatIsStored(written, entry, last)) {
-            return new Stored(entry, ReplayValueTruncator.of(written));
+            return new Stored(entry, ReplayValueTruncator.of(entry.key(), written));
         }
         // A write can change siblings and leave their version and size as they were.
         if (last != null && last.entry.equals(entry) && (written == null || !entry.siblings())) {
@@ -140,7 +140,7 @@ final class CopyNoteTaker {
                 entry,
                 cell == null
                         ? new Cell.Live(entry.version(), UNREADABLE, "", Cell.NEVER)
-                        : ReplayValueTruncator.of(cell));
+                        : ReplayValueTruncator.of(key, cell));
     }
 
     /** Whether a write has replaced the last cell, and was not merged with other values. */
@@ -149,6 +149,7 @@ final class CopyNoteTaker {
         return written.version().equals(entry.version())
                 && written.valueBytes() == entry.valueBytes()
                 && (last == null
-                        || CellMerge.includes(ReplayValueTruncator.of(written), last.cell));
+                        || CellMerge.includes(
+                                ReplayValueTruncator.of(entry.key(), written), last.cell));
     }
 }

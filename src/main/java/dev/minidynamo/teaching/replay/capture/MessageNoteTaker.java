@@ -69,7 +69,7 @@ final class MessageNoteTaker {
                     priority,
                     timeoutMillis,
                     reply -> {
-                        buffer.add(new Note.Heard(call, key, ReplayValueTruncator.of(reply)));
+                        buffer.add(new Note.Heard(call, key, ReplayValueTruncator.of(key, reply)));
                         onReply.accept(reply);
                     });
         };
@@ -96,7 +96,9 @@ final class MessageNoteTaker {
                 buffer.add(new Note.Received(call, key, from, ReplayValueTruncator.of(request)));
                 Consumer<Reply> noted =
                         reply -> {
-                            buffer.add(new Note.Replied(call, key, ReplayValueTruncator.of(reply)));
+                            buffer.add(
+                                    new Note.Replied(
+                                            call, key, ReplayValueTruncator.of(key, reply)));
                             onReply.accept(reply);
                         };
                 real.handle(from, request, looking(copies, key, request, noted));
@@ -126,7 +128,7 @@ final class MessageNoteTaker {
                                 new Note.Copied(
                                         keyCell.key(),
                                         peer,
-                                        ReplayValueTruncator.of(keyCell.cell())));
+                                        ReplayValueTruncator.of(keyCell.key(), keyCell.cell())));
                     }
                 }
             }

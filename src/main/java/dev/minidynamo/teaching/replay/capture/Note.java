@@ -37,8 +37,10 @@ public sealed interface Note {
      * A client's request has reached the node.
      *
      * @param value the value to write; otherwise empty
+     * @param conditional whether the write or delete has a condition; false from older nodes
      */
-    record Asked(long call, Key key, Operation wish, String value) implements Note {}
+    record Asked(long call, Key key, Operation wish, String value, boolean conditional)
+            implements Note {}
 
     /** The node answers a client. */
     record Told(long call, Key key, RecordedClientResult answer) implements Note {}

@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.replay.capture;
 
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -38,7 +39,13 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                     key,
                     value,
                     options,
-                    noted(key, Operation.WRITE, text, RecordedClientResult::of, done));
+                    noted(
+                            key,
+                            Operation.WRITE,
+                            text,
+                            /* conditional= */ false,
+                            RecordedClientResult::of,
+                            done));
         } else {
             super.put(key, value, options, done);
         }
@@ -50,8 +57,37 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                 key,
                 options,
                 buffer.isNoted(key)
-                        ? noted(key, Operation.DELETE, "", RecordedClientResult::of, done)
+                        ? noted(
+                                key,
+                                Operation.DELETE,
+                                "",
+                                /* conditional= */ false,
+                                RecordedClientResult::of,
+                                done)
                         : done);
+    }
+
+    @Override
+    public void writeIf(
+            ConditionalWrite write, OperationOptions options, Consumer<WriteOutcome> done) {
+        if (!buffer.isNoted(write.key())) {
+            super.writeIf(write, options, done);
+            return;
+        }
+        ValueToWrite value = write.value();
+        Operation operation = value == null ? Operation.DELETE : Operation.WRITE;
+        String text =
+                value == null ? "" : ReplayValueTruncator.text(value.bytes(), value.contentType());
+        super.writeIf(
+                write,
+                options,
+                noted(
+                        write.key(),
+                        operation,
+                        text,
+                        /* conditional= */ true,
+                        RecordedClientResult::of,
+                        done));
     }
 
     @Override
@@ -60,7 +96,13 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                 key,
                 options,
                 buffer.isNoted(key) && !options.repeated()
-                        ? noted(key, Operation.READ, "", outcome -> answer(key, outcome), done)
+                        ? noted(
+                                key,
+                                Operation.READ,
+                                "",
+                                /* conditional= */ false,
+                                outcome -> answer(key, outcome),
+                                done)
                         : done);
     }
 
@@ -83,11 +125,12 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
             Key key,
             Operation operation,
             String value,
+            boolean conditional,
             Function<T, RecordedClientResult> answer,
             Consumer<T> done) {
         noteRingAndFaults.run();
         long call = buffer.newCall();
-        buffer.add(new Note.Asked(call, key, operation, value));
+        buffer.add(new Note.Asked(call, key, operation, value, conditional));
         return outcome -> {
             buffer.add(new Note.Told(call, key, answer.apply(outcome)));
             done.accept(outcome);

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay.capture;
 
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.teaching.replay.capture.ReplayNotePage.Entry;
@@ -12,7 +13,7 @@ import java.util.List;
  * loop.
  *
  * <p>A busy node notes only some keys. They are chosen by the last bits of their tokens, so that
- * all nodes choose the same ones.
+ * all nodes choose the same ones. Hidden keys are noted together with their key.
  */
 public final class ReplayNoteBuffer {
 
@@ -70,7 +71,8 @@ public final class ReplayNoteBuffer {
 
     /** Whether the node takes notes about a key at present. */
     boolean isNoted(Key key) {
-        return zeroBits == 0 || Long.numberOfTrailingZeros(key.token()) >= zeroBits;
+        return zeroBits == 0
+                || Long.numberOfTrailingZeros(HiddenKey.clientKeyOf(key).token()) >= zeroBits;
     }
 
     long newCall() {

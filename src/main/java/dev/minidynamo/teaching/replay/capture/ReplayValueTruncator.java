@@ -3,8 +3,10 @@ package dev.minidynamo.teaching.replay.capture;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Proposal;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.recording.HiddenCellText;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 
 import org.jspecify.annotations.Nullable;
@@ -74,7 +76,15 @@ final class ReplayValueTruncator {
                 : StandardCharsets.UTF_8;
     }
 
-    static Cell of(Cell cell) {
+    /** Shortens a cell of any key. A proposal stays a proposal, whose value is shortened. */
+    static Cell of(Key key, Cell cell) {
+        Proposal proposal = HiddenCellText.proposalIn(key, cell);
+        return proposal == null
+                ? of(cell)
+                : new Proposal(proposal.ballot(), of(proposal.cell())).toCell();
+    }
+
+    private static Cell of(Cell cell) {
         return switch (cell) {
             case Cell.Live live -> of(live);
             case Cell.Tombstone tombstone -> tombstone;
@@ -97,14 +107,14 @@ final class ReplayValueTruncator {
     static Request of(Request request) {
         return switch (request) {
             case Request.Write(var key, var cell, var cause, var hintFor) ->
-                    new Request.Write(key, of(cell), cause, hintFor);
+                    new Request.Write(key, of(key, cell), cause, hintFor);
             case Request.Update(var key, var change) -> new Request.Update(key, of(change));
             default -> request;
         };
     }
 
-    static Reply of(Reply reply) {
-        return reply instanceof Reply.Found(Cell cell) ? new Reply.Found(of(cell)) : reply;
+    static Reply of(Key key, Reply reply) {
+        return reply instanceof Reply.Found(Cell cell) ? new Reply.Found(of(key, cell)) : reply;
     }
 
     /** Returns the key of a request for one key, or null for all other requests. */

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.replay.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
 
@@ -35,7 +36,7 @@ class ReplayNoteBufferTest {
 
     private void note(Key key) {
         if (buffer.isNoted(key)) {
-            buffer.add(new Note.Asked(buffer.newCall(), key, Note.Operation.READ, ""));
+            buffer.add(new Note.Asked(buffer.newCall(), key, Note.Operation.READ, "", false));
         }
     }
 
@@ -96,6 +97,16 @@ class ReplayNoteBufferTest {
             buffer.sampleMoreKeys();
         }
         assertThat(keys).allMatch(buffer::isNoted);
+    }
+
+    @Test
+    void aBusyNodeNotesHiddenKeysTogetherWithTheirKey() {
+        List<Key> keys = keys(2_000);
+        keys.forEach(this::note);
+
+        assertThat(keys)
+                .anyMatch(key -> !buffer.isNoted(key))
+                .allMatch(key -> buffer.isNoted(key) == buffer.isNoted(HiddenKey.BALLOT.of(key)));
     }
 
     @Test

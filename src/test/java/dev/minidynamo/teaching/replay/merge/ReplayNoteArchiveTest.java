@@ -27,7 +27,8 @@ class ReplayNoteArchiveTest {
     }
 
     private static Entry asked(long sequence, long micros) {
-        return new Entry(sequence, micros, new Note.Asked(1, LUNCH, Note.Operation.READ, ""));
+        return new Entry(
+                sequence, micros, new Note.Asked(1, LUNCH, Note.Operation.READ, "", false));
     }
 
     @Test

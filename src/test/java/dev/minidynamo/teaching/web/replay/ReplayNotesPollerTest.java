@@ -27,7 +27,8 @@ class ReplayNotesPollerTest {
     @Test
     void oneReadFetchesAllPagesOfANode() throws IOException {
         Note large =
-                new Note.Asked(1, Key.of(new byte[1]), Note.Operation.WRITE, "x".repeat(100_000));
+                new Note.Asked(
+                        1, Key.of(new byte[1]), Note.Operation.WRITE, "x".repeat(100_000), false);
         List<ReplayNotePage.Entry> notes =
                 LongStream.rangeClosed(1, 25)
                         .mapToObj(i -> new ReplayNotePage.Entry(i, i, large))
