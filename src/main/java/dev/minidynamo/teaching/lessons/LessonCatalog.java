@@ -321,7 +321,8 @@ public final class LessonCatalog {
                     RepairLessons.CART,
                     RepairLessons.VECTOR_CLOCKS,
                     CLOCK,
-                    JOIN);
+                    JOIN,
+                    LastSeatLesson.lesson());
 
     private LessonCatalog() {}
 }

@@ -2,10 +2,12 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -37,6 +39,9 @@ final class LessonClient {
     private final Key key;
     private @Nullable Siblings seen;
 
+    /** Holds while the key is as the last successful read has found it. */
+    private WriteCondition unchanged = WriteCondition.ABSENT;
+
     LessonClient(SimCluster cluster, SimClusterRecorder recorder, Key key) {
         this.cluster = cluster;
         this.recorder = recorder;
@@ -54,22 +59,45 @@ final class LessonClient {
 
     private void put(
             SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
-        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        ValueToWrite toWrite = new ValueToWrite(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
+
         String note = options.context() == null ? "" : ", in place of what I have read";
         send(
                 at,
-                new MessageLabel(
-                        MessageLabel.WRITE,
-                        RecordedVersionTable.label(value),
-                        key + " = " + RecordedVersionTable.text(value) + note),
+                labelOfWrite(value, note),
                 answered,
                 (node, onResult) ->
                         node.put(
                                 key,
-                                toWrite,
+                                toWrite(value),
                                 options,
                                 outcome -> onResult.accept(RecordedClientResult.of(outcome))));
+    }
+
+    /** Writes a value only if the key has not changed since the last read. */
+    void putIfUnchanged(SimNode at, String value, Consumer<MessageLabel> answered) {
+        ConditionalWrite write = new ConditionalWrite(key, toWrite(value), unchanged);
+        OperationOptions options = options(cluster.spec.w(), QuorumMode.STRICT, null);
+        send(
+                at,
+                labelOfWrite(value, ", if it has not changed since my read"),
+                answered,
+                (node, onResult) ->
+                        node.writeIf(
+                                write,
+                                options,
+                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
+    }
+
+    private static ValueToWrite toWrite(String value) {
+        return new ValueToWrite(
+                value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0);
+    }
+
+    private MessageLabel labelOfWrite(String value, String note) {
+        return new MessageLabel(
+                MessageLabel.WRITE,
+                RecordedVersionTable.label(value),
+                key + " = " + RecordedVersionTable.text(value) + note);
     }
 
     void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -99,6 +127,10 @@ final class LessonClient {
                                 outcome -> {
                                     if (outcome instanceof ReadOutcome.Several found) {
                                         seen = found.held().context();
+                                    } else if (outcome instanceof ReadOutcome.Value(var cell, _)) {
+                                        unchanged = WriteCondition.matching(cell.version());
+                                    } else if (outcome instanceof ReadOutcome.NotFound) {
+                                        unchanged = WriteCondition.ABSENT;
                                     }
                                     onResult.accept(RecordedClientResult.of(key, outcome));
                                 }));

@@ -5,6 +5,7 @@ import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.teaching.recording.MessageLabel;
@@ -165,6 +166,11 @@ public class LessonCluster {
         return cluster.spec.r() + cluster.spec.w() > cluster.spec.n();
     }
 
+    /** A conditional write stores on W owners, and reads N - W + 1 of them. */
+    boolean conditionsNeedAllOwners() {
+        return cluster.spec.w() == owns() || cluster.spec.w() == 1;
+    }
+
     String answer() {
         return answers.isEmpty() ? "" : answers.getLast().label();
     }
@@ -244,6 +250,20 @@ public class LessonCluster {
      */
     void putStrictly(int at, String value) {
         sendAndWait(onAnswer -> client.put(coordinator(at), value, mode, onAnswer));
+        settle();
+    }
+
+    /**
+     * Sends a write whose condition is the version of the last read, and does not wait for the
+     * answer.
+     */
+    void beginPutIfUnchanged(int at, String value) {
+        client.putIfUnchanged(coordinator(at), value, answers::add);
+    }
+
+    /** Reads the key in strict mode, and waits until all messages about it have arrived. */
+    void getStrictly(int at) {
+        sendAndWait(onAnswer -> client.get(coordinator(at), QuorumMode.STRICT, onAnswer));
         settle();
     }
 
@@ -364,6 +384,14 @@ public class LessonCluster {
 
     boolean holdAll(String value) {
         return IntStream.rangeClosed(1, owns()).allMatch(place -> holds(place, value));
+    }
+
+    /** Whether W owners have a ballot, or a proposal that is not cleared. */
+    boolean quorumHolds(HiddenKey role) {
+        return IntStream.rangeClosed(1, owns())
+                        .filter(place -> recorder.holds(node(place).index, role))
+                        .count()
+                >= cluster.spec.w();
     }
 
     boolean hasHints() {

@@ -44,8 +44,11 @@ public record LessonSetup(
 
     /** Returns this setup with a key that keeps both of two concurrent writes. */
     public LessonSetup ofCart() {
-        return new LessonSetup(
-                nodes, spares, vnodes, n, r, w, topics, SimClusterSpec.SIBLINGS + "ann");
+        return withKey(SimClusterSpec.SIBLINGS + "ann");
+    }
+
+    LessonSetup withKey(String newKey) {
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, newKey);
     }
 
     LessonSetup showing(LessonMessageTopic... shownTopics) {

@@ -168,6 +168,20 @@ class LessonsIT {
     }
 
     @Test
+    void ballotAndProposalAreShownBesideTheirKeyUntilTheProposalIsCleared() {
+        Page page = open("?lesson=last-seat&step=5");
+        Locator tags = page.locator(".chip-hidden");
+        seen(tags.getByText("proposal: Ann").first()).isVisible();
+        seen(page.locator("#key option")).hasCount(1);
+
+        page.keyboard().press("ArrowRight");
+
+        seen(page.locator("#told")).containsText("Bob → 412");
+        seen(tags).hasCount(3);
+        seen(tags.getByText("ballot by")).hasCount(3);
+    }
+
+    @Test
     void aVectorClockIsWrittenAsInThePaper() {
         Page page = open("?lesson=vector-clocks&step=2");
         seen(page.locator(".history text").last()).hasText("D3 [n1, 1] [n3, 2]");

@@ -1,0 +1,135 @@
+package dev.minidynamo.teaching.lessons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.teaching.SimulationRecordingFactory;
+import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.Recording;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Compares each sentence of the lesson with what the nodes and clients did in its step. */
+@Execution(ExecutionMode.CONCURRENT)
+class LastSeatLessonTest {
+
+    private static final String FREED_AND_READ = "free: done, ?: free, ?: free";
+
+    private Recording recording;
+
+    @ParameterizedTest(name = "R={0}, W={1}")
+    @CsvSource({"2, 2", "1, 3", "3, 1", "2, 3", "3, 2", "3, 3"})
+    void onlyAConditionLeavesOneWinner(int r, int w) {
+        recordDoubleBookings(r, w);
+        List<Integer> owners = recording.rings().getFirst().orders().getFirst();
+        String annsNode = recording.nodes().get(owners.get(0));
+        String bobsNode = recording.nodes().get(owners.get(1));
+
+        assertStep(4, annsNode + " first stores a ballot", "", "free");
+        assertThat(held(4, 1)).hasSizeGreaterThanOrEqualTo(w).containsOnly("ballot by " + annsNode);
+        assertThat(held(4, 2)).isEmpty();
+        assertStep(5, "as a proposal", "", "free");
+        assertThat(held(5, 2)).hasSizeGreaterThanOrEqualTo(w).containsOnly("proposal: Ann");
+        assertThat(recording.messages())
+                .as("Bob's node gets past the condition, and looks for a ballot")
+                .anyMatch(message ->
+                        message.from() == owners.get(1)
+                                && message.label().equals("ballot?")
+                                && message.sent() <= recording.steps().get(5).to());
+        assertStep(6, "he gets the status 412", "Ann: done, Bob: 412", "Ann");
+        assertThat(held(6, 1)).containsOnly("ballot by " + annsNode);
+        assertThat(held(6, 2)).containsOnly("cleared proposal");
+
+        assertStep(7, "Ann gets no answer", FREED_AND_READ + ", Ann: silence", "free");
+        assertThat(held(7, 2)).contains("proposal: Ann");
+        if (w != 2) {
+            assertStep(8, "Bob is refused until", "Bob: no, Bob: 412", "Ann");
+        } else {
+            assertStep(8, bobsNode + " finishes it", "Bob: 412", "Ann", "free");
+        }
+        assertThat(held(8, 1)).contains("ballot by " + bobsNode);
+        assertStep(9, "finds her own name", "Ann: 412, ?: Ann", "Ann");
+        assertThat(recording.told().contradictions()).isEmpty();
+        assertThat(recording.messages())
+                .extracting(Recording.Message::label)
+                .contains("ballot", "proposal", "cleared")
+                .noneMatch(label -> label.matches("deleted|…|[#s]-?\\d+|"));
+    }
+
+    @ParameterizedTest(name = "R={0}, W={1}")
+    @CsvSource({"1, 1", "1, 2", "2, 1"})
+    void quorumsThatNeedNotOverlapAllowNoCondition(int r, int w) {
+        recordDoubleBookings(r, w);
+
+        assertThat(recording.steps().get(2).text()).doesNotContain("R + W > N");
+        assertStep(4, "Both writes are refused", "Ann: no, Bob: no", "free");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2", "n3"})
+    @Tag("slow")
+    void aVisitorWhoKillsANodeDuringTheAgreementGetsNoSecondWinner(String node) {
+        Recording usual = LessonCatalogTest.lesson("last-seat", Map.of());
+        for (int event = usual.steps().get(4).from();
+                event < usual.steps().get(6).to();
+                event += 12) {
+            String kill = usual.events().get(event).micros() / 1_000.0 + "ms:kill:" + node;
+            recording =
+                    SimulationRecordingFactory.recording(
+                            Map.of("lesson", List.of("last-seat"), "do", List.of(kill)));
+
+            String answers = answers(4) + answers(5) + answers(6);
+            assertThat(answers).as(kill).doesNotMatch(".*done.*done.*");
+            if (recording.steps().get(6).text().contains("Ann succeeds")) {
+                assertThat(answers).as(kill).isEqualTo("Ann: done, Bob: 412");
+            }
+        }
+    }
+
+    private void recordDoubleBookings(int r, int w) {
+        recording = LessonCatalogTest.lesson("last-seat", Map.of("r", r, "w", w));
+        assertStep(1, "both writes succeed", "?: free, ?: free, Ann: done, Bob: done", "Bob");
+        assertStep(2, "both succeed again", FREED_AND_READ + ", Ann: done, Bob: done", "Bob");
+        assertStep(3, "free again", FREED_AND_READ, "free");
+    }
+
+    private void assertStep(int step, String says, String answers, String... seats) {
+        assertThat(recording.steps().get(step).text()).contains(says);
+        assertThat(answers(step)).as(says).isEqualTo(answers);
+        assertThat(held(step, 0)).as(says).containsOnly(seats);
+    }
+
+    /** Returns the requests that were answered during a step, with their answers. */
+    private String answers(int number) {
+        Recording.Step step = recording.steps().get(number);
+        List<String> answers = new ArrayList<>();
+        for (ClientObservations.Request request : recording.told().requests()) {
+            Recording.Message answer = recording.messages().get(request.answer());
+            if (answer.sent() > step.from() && answer.sent() <= step.to()) {
+                answers.add(
+                        recording.messages().get(request.question()).label()
+                                + ": "
+                                + answer.label());
+            }
+        }
+        return String.join(", ", answers);
+    }
+
+    /** Returns the copies after a step: of the seat (key 0), its ballot (1) or its proposal (2). */
+    private List<String> held(int step, int key) {
+        return recording.events().get(recording.steps().get(step).to()).states().stream()
+                .map(state -> recording.states().get(state).copyOf(key))
+                .filter(copy -> copy != RecordedNodeState.NOTHING)
+                .map(copy -> recording.versions().get(copy).value())
+                .toList();
+    }
+}
