@@ -273,7 +273,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         int quorum = request.quorum(node.ring().members().config());
         OperationOptions options =
                 new OperationOptions(quorum, mode, TIMEOUT_MILLIS, read.get(request.node()));
-        RecordedClientHistory.Request recorded = begin(request);
+        RecordedClientHistory.Request recorded = begin(request, null);
         switch (request.verb()) {
             case PUT -> {
                 ValueToWrite value =
@@ -303,18 +303,21 @@ public final class PlanRecorder implements SimClients.Invoker {
         }
     }
 
-    private RecordedClientHistory.Request begin(PlanStep.Request request) {
+    private RecordedClientHistory.Request begin(
+            PlanStep.Request request, @Nullable WriteCondition condition) {
         Key key = cluster.keys.get(request.key());
         if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
             recorder.clientHistory.mayForget(key);
         }
-        return recorder.onClientRequest(request.node(), key, labelOf(request, key));
+        MessageLabel label = labelOf(request, key);
+        return recorder.onClientRequest(
+                request.node(), key, condition == null ? label : label.withCondition());
     }
 
     private final class ConditionalClientRecorder implements SimConditionalClient.Observer {
         @Override
         public Consumer<ReadOutcome> beginRead(PlanStep.Request request) {
-            RecordedClientHistory.Request recorded = begin(request);
+            RecordedClientHistory.Request recorded = begin(request, null);
             Key key = cluster.keys.get(request.key());
             return outcome -> ended(request, recorded, RecordedClientResult.of(key, outcome));
         }
@@ -322,7 +325,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         @Override
         public Consumer<WriteOutcome> beginWrite(
                 PlanStep.Request request, @Nullable WriteCondition condition) {
-            RecordedClientHistory.Request recorded = begin(request);
+            RecordedClientHistory.Request recorded = begin(request, condition);
             return outcome -> ended(request, recorded, RecordedClientResult.of(outcome));
         }
     }
