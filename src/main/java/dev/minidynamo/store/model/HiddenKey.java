@@ -2,6 +2,7 @@ package dev.minidynamo.store.model;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +44,9 @@ public enum HiddenKey {
 
     /** Returns this hidden key of a client's key. */
     public Key of(Key clientKey) {
-        byte[] bytes = Arrays.copyOf(prefix(), ADDED_BYTES + clientKey.bytes().length);
-        System.arraycopy(clientKey.bytes(), 0, bytes, ADDED_BYTES, clientKey.bytes().length);
-        return Key.of(bytes);
+        byte[] name = clientKey.bytes();
+        return Key.of(
+                ByteBuffer.allocate(ADDED_BYTES + name.length).put(prefix()).put(name).array());
     }
 
     /** Returns the range of all hidden keys with this role. */
