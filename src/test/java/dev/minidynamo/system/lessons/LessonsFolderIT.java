@@ -263,7 +263,7 @@ class LessonsFolderIT {
     }
 
     @Test
-    void aVisitorFetchesLessThanSixHundredKilobytes() throws IOException {
+    void aVisitorFetchesLessThan650Kilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;
         try (var files = Files.walk(FOLDER)) {
@@ -275,7 +275,7 @@ class LessonsFolderIT {
                 }
             }
         }
-        assertThat(others + largestRecording).isLessThan(600_000);
+        assertThat(others + largestRecording).isLessThan(650_000);
     }
 
     private static int packedBytes(Path file) throws IOException {

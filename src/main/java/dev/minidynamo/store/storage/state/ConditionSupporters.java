@@ -10,10 +10,11 @@ import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The members that have said that they support conditional writes, and the file that lists them.
@@ -97,9 +98,13 @@ public final class ConditionSupporters {
     public static @Nullable List<NodeId> decode(byte[] body) {
         String names = new String(body, StandardCharsets.UTF_8);
         try {
-            return names.isEmpty()
-                    ? List.of()
-                    : Stream.of(names.split(" ", -1)).map(NodeId::new).toList();
+            // String.split would add regular expressions to the download of the lessons.
+            StringTokenizer words = new StringTokenizer(names, " ");
+            List<NodeId> nodes = new ArrayList<>();
+            while (words.hasMoreTokens()) {
+                nodes.add(new NodeId(words.nextToken()));
+            }
+            return nodes;
         } catch (IllegalArgumentException notANodeId) {
             return null;
         }
