@@ -65,7 +65,7 @@ final class BallotBackoff {
     /** Returns a random pause, which tends to be longer each time. */
     long nextPauseMillis() {
         pauses = Math.min(pauses + 1, MAX_PAUSE_MILLIS);
-        return 1 + random.nextInt(pauses);
+        return 1L + random.nextInt(pauses);
     }
 
     private long elapsedMillis() {

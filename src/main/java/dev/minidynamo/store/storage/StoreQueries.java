@@ -29,14 +29,13 @@ import java.util.function.LongSupplier;
  */
 public final class StoreQueries {
 
-    private final IndexedCellLog cells;
     private final KeyIndex index;
     private final Scheduler scheduler;
     private final LongSupplier expiryMillis;
     private final KeyFolderCounter folders;
 
     StoreQueries(IndexedCellLog cells, Scheduler scheduler, LongSupplier expiryMillis) {
-        this.cells = cells;
+
         this.index = cells.index();
         this.scheduler = scheduler;
         this.folders = new KeyFolderCounter(scheduler, index);

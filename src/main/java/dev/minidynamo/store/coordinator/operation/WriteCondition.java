@@ -18,7 +18,7 @@ public interface WriteCondition {
 
     /** Expects the value with this version, as {@code If-Match} with a tag does. */
     static WriteCondition matching(Version expected) {
-        return expected::equals;
+        return current -> Objects.equals(expected, current);
     }
 
     /**
