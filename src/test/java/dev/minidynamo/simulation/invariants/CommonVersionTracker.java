@@ -80,11 +80,17 @@ final class CommonVersionTracker {
         }
     }
 
+    /** A store reports a change when it finds damage, but not when it later drops the entry. */
+    private static boolean hasDroppedDamagedCopy(SimNode owner, Key key) {
+        return owner.opened() != null
+                && owner.opened().store().damage().mayHaveUnindexedRecord(key);
+    }
+
     private void changed(int ring, Key key) {
         Version least = null;
         for (SimNode owner : cluster.owners(ring, key)) {
             Version version = monitor.syncedBy(owner, key);
-            if (version == null) {
+            if (version == null || hasDroppedDamagedCopy(owner, key)) {
                 return;
             }
             least = least == null || least.isNewerThan(version) ? version : least;

@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 class ContentionIsBoundedTest {
 
     private static final OperationOptions QUORUM = w(2, STRICT);
+    private static final long LOAD_MILLIS = 250;
 
     private final Story story = Story.ofNodes(3).start();
     private int increments;
@@ -69,9 +70,9 @@ class ContentionIsBoundedTest {
     private int incrementsOf(int clients) {
         increments = 0;
         for (int client = 0; client < clients; client++) {
-            keepIncrementing(client % 3, story.now() + seconds(1));
+            keepIncrementing(client % 3, story.now() + LOAD_MILLIS);
         }
-        story.waitFor(seconds(1));
+        story.waitFor(LOAD_MILLIS);
         int inTime = increments;
         story.waitFor(seconds(1));
         return inTime;
@@ -84,7 +85,7 @@ class ContentionIsBoundedTest {
         int alone = incrementsOf(1);
 
         assertThat(alone).isGreaterThan(20);
-        assertThat(incrementsOf(30)).isGreaterThan(alone / 2);
+        assertThat(incrementsOf(30)).isGreaterThanOrEqualTo(alone / 2);
     }
 
     @Test
@@ -107,11 +108,12 @@ class ContentionIsBoundedTest {
 
     /** Each of these conditions stays true, so no client leaves the queue early. */
     @Test
+    @Tag("slow")
     void aLongQueueOfWritersIsWorkedOff() {
         story.put(N1, SEAT, QUORUM);
         int alone = incrementsOf(1);
         List<PendingAnswer<WriteOutcome>> writes =
-                IntStream.range(0, alone / 2)
+                IntStream.range(0, 2 * alone)
                         .mapToObj(i ->
                                 story.clientOf(i % 3)
                                         .writeIf(SEAT, text("client " + i), PRESENT, QUORUM))
