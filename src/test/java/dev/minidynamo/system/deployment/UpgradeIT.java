@@ -413,6 +413,9 @@ class UpgradeIT {
 
             cluster.upgrade("n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n3", "n2");
+            if (release.compareTo(ReleasedJar.THIRTEENTH) <= 0) {
+                conditionsAreRefusedBecauseOfN3(cluster);
+            }
             assertThat(listRange(cluster, "reverse=true"))
                     .containsSubsequence("n1/152", "n1/151", "n1/150");
             cluster.upgrade("n3");
@@ -420,12 +423,45 @@ class UpgradeIT {
                     .containsSubsequence("n1/152", "n1/151", "n1/150");
             assertThat(cart(cluster, "n3")).isEqualTo("merged by n2");
             assertThat(cluster.get("n3", "plain")).isEqualTo("through n3");
+            conditionsWorkAtEveryNode(cluster);
 
             Path file = Files.writeString(cluster.folder().resolve("export.jsonl"), export);
             command(cluster, RealProcess.jar(), "import", "--url=" + cluster.url("n1"), "" + file);
             assertThat(cluster.get("n2", "plain")).isEqualTo("exported");
             assertThat(cart(cluster, "n2")).contains("milk", "bread");
         }
+    }
+
+    private static void conditionsAreRefusedBecauseOfN3(RealCluster cluster) {
+        for (String node : List.of("n1", "n2")) {
+            HttpResponse<String> refused = book(cluster, node, "seat-n1");
+            assertThat(refused.statusCode()).isEqualTo(503);
+            assertThat(refused.body()).contains("\"outcome\":\"rejected\"", "1.3.0", "version: n3");
+        }
+        RealProcess put =
+                RealProcess.startFast(
+                        ClusterPlan.JVM_FLAGS,
+                        List.of(
+                                "put",
+                                "seat-n1",
+                                "ann",
+                                "--if-absent",
+                                "--url=" + cluster.url("n3")),
+                        Map.of(),
+                        cluster.folder().resolve("put.log"));
+        assertThat(put.exitStatus()).isOne();
+        assertThat(cluster.log("put")).contains(cluster.url("n3"), "upgrade every member");
+    }
+
+    private static void conditionsWorkAtEveryNode(RealCluster cluster) {
+        for (String node : cluster.ids()) {
+            write(cluster, node, "seat-" + node + "?timeout=9000", "ann", "If-None-Match", "*");
+            assertThat(book(cluster, "n1", "seat-" + node).statusCode()).isEqualTo(412);
+        }
+    }
+
+    private static HttpResponse<String> book(RealCluster cluster, String node, String key) {
+        return cluster.send("PUT", cluster.url(node) + "/kv/" + key, "bob", "If-None-Match", "*");
     }
 
     /** n1 is new, and n2 is old. Today's commands use both, and the old export uses n1. */
