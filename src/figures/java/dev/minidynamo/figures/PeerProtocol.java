@@ -171,7 +171,7 @@ enum PeerProtocol {
         }
     }
 
-    private static String base64(String text) {
+    static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(US_ASCII));
     }
 
@@ -179,7 +179,7 @@ enum PeerProtocol {
         require(StringUtils.countOccurrencesOf(json, "\"value\":") == count, json);
     }
 
-    private static void require(boolean right, String detail) throws IOException {
+    static void require(boolean right, String detail) throws IOException {
         if (!right) {
             throw new IOException("a wrong answer: " + detail);
         }

@@ -45,6 +45,7 @@ class PeersIT {
     private static final int IMPORTED_KEYS = 100_000;
     private static final int LISTED_KEYS = 1_000_000;
     private static final int ETCD_TRANSACTION = 128;
+    private static final int CONDITIONAL_CLIENTS = 32;
 
     /** After the first start of a version, its classes are recorded in the background. */
     private static final Duration FIRST_START = Duration.ofSeconds(15);
@@ -147,6 +148,31 @@ class PeersIT {
                 MEDIANS.add("our time to " + clients + " clients beside etcd", our / their);
             }
         }
+    }
+
+    @Test
+    void conditionalWritesReplaceEachClientsOwnKey() throws Exception {
+        PeerLoad ours = miniDynamo().load;
+        PeerLoad etcd = etcd().load;
+        ConditionalLoad.measure(ours, CONDITIONAL_CLIENTS, 2 * WARM_UP_SECONDS);
+        ConditionalLoad.measure(ours, 1, SECONDS);
+        ConditionalLoad.measure(etcd, CONDITIONAL_CLIENTS, SECONDS);
+        for (int round = 0; round < ROUNDS; round++) {
+            compare(
+                    "time of a conditional write of 1 client in ms",
+                    ConditionalLoad.measure(ours, 1, SECONDS).medianMillis(),
+                    ConditionalLoad.measure(etcd, 1, SECONDS).medianMillis());
+            compare(
+                    "conditional writes per second of " + CONDITIONAL_CLIENTS + " clients",
+                    ConditionalLoad.measure(ours, CONDITIONAL_CLIENTS, SECONDS).perSecond(),
+                    ConditionalLoad.measure(etcd, CONDITIONAL_CLIENTS, SECONDS).perSecond());
+        }
+    }
+
+    private static void compare(String figure, double ours, double etcd) {
+        MEDIANS.add("Mini Dynamo, " + figure, ours);
+        MEDIANS.add("etcd, " + figure, etcd);
+        MEDIANS.add("ratio to etcd, " + figure, ours / etcd);
     }
 
     private static double listsPerSecond(String name, PeerLoad load, KeyFile file)
