@@ -69,6 +69,10 @@ public final class StrictHistoryChecker {
 
     private void add(LinearizabilityChecker oneCopy, Answer answer) {
         RecordedOperation operation = answer.operation;
+        if (operation.rejected()
+                && monitor.versions().cell(operation.key, operation.version()) == null) {
+            return; // A false condition names only a version. With N=1, no message shows its cell.
+        }
         List<Version> possible = new ArrayList<>(answer.forgotten);
         // A backup can bring back an old tombstone after a newer one was removed. The client gets
         // the same 404 as if there were no tombstone, so the read is judged like that one.
