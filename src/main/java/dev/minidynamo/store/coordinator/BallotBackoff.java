@@ -10,18 +10,36 @@ import java.util.random.RandomGenerator;
 /**
  * Decides how long a {@link ConditionalPut} waits for the ballots of other requests. Waiting is not
  * needed for safety, but without it the writers of a key would keep interrupting each other.
+ *
+ * <p>The wait has to outlast a healthy write. Example: on a slow network, a write takes 700 ms. If
+ * each writer took over after 500 ms, none would ever finish. So the wait grows with the time that
+ * this node has recently needed to store a ballot.
  */
 final class BallotBackoff {
 
-    /** A request waits for one ballot for this part of its timeout, and then takes over. */
+    /**
+     * On a quick cluster, a request waits for one ballot for this part of its timeout, and then
+     * takes over.
+     */
     private static final int PATIENCE_DIVISOR = 4;
 
-    /** Bounds the delay that a dead coordinator causes for a request with a long timeout. */
+    /**
+     * Bounds that part, so that a long timeout does not mean a long wait for a dead coordinator.
+     */
     private static final long MAX_PATIENCE_MILLIS = 2_000;
 
     /** About the duration of a conditional write on a busy cluster. */
     private static final int MAX_PAUSE_MILLIS = 16;
 
+    /** A write has six rounds from its ballot on, and others' rounds may be slower than ours. */
+    private static final int PATIENCE_ROUNDS = 10;
+
+    /** How long a node has needed to store its last ballot. Its requests share it. */
+    static final class RoundTime {
+        private long millis;
+    }
+
+    private final RoundTime roundTime;
     private final RequestDeadline deadline;
     private final RandomGenerator random;
 
@@ -31,13 +49,34 @@ final class BallotBackoff {
     private long awaitedUntilMillis;
     private int pauses;
 
-    BallotBackoff(RequestDeadline deadline, RandomGenerator random) {
+    BallotBackoff(RoundTime roundTime, RequestDeadline deadline, RandomGenerator random) {
+        this.roundTime = roundTime;
         this.deadline = deadline;
         this.random = random;
     }
 
+    /**
+     * Returns how long to wait for another request. A part of the timeout is always left to take
+     * over.
+     */
     long patienceMillis() {
-        return Math.min(deadline.timeoutMillis() / PATIENCE_DIVISOR, MAX_PATIENCE_MILLIS);
+        long part = deadline.timeoutMillis() / PATIENCE_DIVISOR;
+        return Math.clamp(
+                PATIENCE_ROUNDS * roundTime.millis,
+                Math.min(part, MAX_PATIENCE_MILLIS),
+                deadline.timeoutMillis() - part);
+    }
+
+    /**
+     * Begins to time the round that stores a ballot. The returned step ends the timing, and runs
+     * {@code next}.
+     */
+    Runnable timeUntil(Runnable next) {
+        long startMillis = elapsedMillis();
+        return () -> {
+            roundTime.millis = elapsedMillis() - startMillis;
+            next.run();
+        };
     }
 
     /** Begins the wait for a ballot, unless it has begun. The ballot's age shortens the wait. */

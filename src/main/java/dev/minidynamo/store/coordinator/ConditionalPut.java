@@ -220,7 +220,9 @@ final class ConditionalPut {
                             Ballot ballot = new Ballot(version, key.version());
                             backoff.stopAwaiting(version);
                             rounds.store(
-                                    lastBallot, ballot.toCell(), () -> readProposalAndKey(ballot));
+                                    lastBallot,
+                                    ballot.toCell(),
+                                    backoff.timeUntil(() -> readProposalAndKey(ballot)));
                         },
                         this::fail);
     }

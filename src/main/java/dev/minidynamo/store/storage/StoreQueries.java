@@ -35,7 +35,6 @@ public final class StoreQueries {
     private final KeyFolderCounter folders;
 
     StoreQueries(IndexedCellLog cells, Scheduler scheduler, LongSupplier expiryMillis) {
-
         this.index = cells.index();
         this.scheduler = scheduler;
         this.folders = new KeyFolderCounter(scheduler, index);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
@@ -68,11 +69,15 @@ class ContentionIsBoundedTest {
     }
 
     private int incrementsOf(int clients) {
+        return incrementsOf(clients, LOAD_MILLIS);
+    }
+
+    private int incrementsOf(int clients, long millis) {
         increments = 0;
         for (int client = 0; client < clients; client++) {
-            keepIncrementing(client % 3, story.now() + LOAD_MILLIS);
+            keepIncrementing(client % 3, story.now() + millis);
         }
-        story.waitFor(LOAD_MILLIS);
+        story.waitFor(millis);
         int inTime = increments;
         story.waitFor(seconds(1));
         return inTime;
@@ -86,6 +91,21 @@ class ContentionIsBoundedTest {
 
         assertThat(alone).isGreaterThan(20);
         assertThat(incrementsOf(30)).isGreaterThanOrEqualTo(alone / 2);
+    }
+
+    /** A write takes a large part of its timeout, so impatient writers would interrupt each one. */
+    @ParameterizedTest
+    @CsvSource({"50, 0", "0, 100"})
+    @Tag("slow")
+    void writersOnASlowClusterDoNotKeepInterruptingEachOther(int delayMillis, int syncMillis) {
+        story.put(N1, SEAT, QUORUM);
+        story.nodes().forEach(node -> story.slowLink(node, (node + 1) % 3, delayMillis));
+        story.nodes().forEach(node -> story.disk(node).setSyncMillis(syncMillis));
+
+        int alone = incrementsOf(1, seconds(30));
+
+        assertThat(alone).isGreaterThan(20);
+        assertThat(incrementsOf(10, seconds(30))).isGreaterThanOrEqualTo(alone / 2);
     }
 
     @Test
