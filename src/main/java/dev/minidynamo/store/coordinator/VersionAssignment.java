@@ -31,6 +31,14 @@ final class VersionAssignment {
 
     /** Passes on a new version, or the reason why there is none, unless the ring changes first. */
     void run(Consumer<Version> assigned, Consumer<String> refused) {
+        if (runner.deadline().hasPassed()) {
+            refused.accept("the request timed out before the write could be sent");
+        } else {
+            awaitVersion(assigned, refused);
+        }
+    }
+
+    private void awaitVersion(Consumer<Version> assigned, Consumer<String> refused) {
         String refusal = versionSource.refusal();
         if (refusal != null) {
             refused.accept(refusal);
@@ -41,7 +49,7 @@ final class VersionAssignment {
         } else {
             Version version = versionSource.next();
             if (version == null) {
-                runner.retryAfter(RETRY_MILLIS, () -> run(assigned, refused));
+                runner.retryAfter(RETRY_MILLIS, () -> awaitVersion(assigned, refused));
             } else if (options.hasDeadline() && lateMillis(version) > 0) {
                 refused.accept("its deadline passed " + lateMillis(version) + " ms ago");
             } else {

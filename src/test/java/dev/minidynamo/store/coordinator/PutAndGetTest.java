@@ -329,6 +329,20 @@ class PutAndGetTest {
     }
 
     @Test
+    void aWriteWhoseReadHasUsedUpTheTimeoutDoesNotBlameTheClocks() {
+        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
+        fixture.put(2, QuorumMode.STRICT);
+        fixture.tells(0, CoordinatorFixture.found(1));
+        for (int i = 0; i < 3; i++) {
+            fixture.silence();
+        }
+        fixture.tells(1, CoordinatorFixture.found(1));
+
+        assertThat(((WriteOutcome.Rejected) fixture.written).why()).contains("timed out before");
+        fixture.nobodyWasSentAWrite();
+    }
+
+    @Test
     @DisplayName("P2: a write that all clocks refuse is rejected once the last one has answered")
     void aWriteThatAllReplicasRefuseIsRejected() {
         Reply ahead = new Reply.Refused(Reply.Reason.CLOCK_AHEAD, "");
