@@ -42,8 +42,8 @@ final class FailureDetails {
             case WriteOutcome.ConditionFailed failed ->
                     failed.current() == null
                             ? "the condition is false, so nothing was changed: the key has no"
-                                    + " value; to create it, send If-None-Match: * instead of"
-                                    + " If-Match"
+                                    + " value; if you want to create it, send a PUT with"
+                                    + " If-None-Match: *"
                             : "the condition is false, so nothing was changed: the key has a value"
                                     + " with the version "
                                     + failed.current()
@@ -62,14 +62,18 @@ final class FailureDetails {
                                     failed.acks(),
                                     failed.needed(),
                                     howToRetry(failed.repeatWith()));
-            case WriteOutcome.DiskFull failed ->
-                    "too few replicas have space (%s), but the write may still become visible; delete keys, or give the full nodes more disk space or heap; then %s"
-                            .formatted(
-                                    whyFull(write.replicas()),
-                                    write.rounds().steps().isEmpty()
-                                            ? howToRetry(failed.repeatWith())
-                                            : REPEAT_CONDITION);
+            case WriteOutcome.DiskFull failed -> ofFullReplicas(failed);
         };
+    }
+
+    /** A conditional delete needs space too, so its client must not be told just to delete keys. */
+    private static String ofFullReplicas(WriteOutcome.DiskFull write) {
+        boolean conditional = !write.rounds().steps().isEmpty();
+        return "too few replicas have space (%s), but the write may still become visible; %s, or give the full nodes more disk space or heap; then %s"
+                .formatted(
+                        whyFull(write.replicas()),
+                        conditional ? "delete keys without a condition" : "delete keys",
+                        conditional ? REPEAT_CONDITION : howToRetry(write.repeatWith()));
     }
 
     static String of(BatchListener.Skip reason) {
