@@ -95,4 +95,19 @@ class ConditionsNeedOnlyAQuorumTest {
 
         assertThat(create(story, nodes.get(4), SEAT)).isWritten();
     }
+
+    @Test
+    void aDowngradedMemberIsNamedAlthoughAPeerStillReportsItsSupport() {
+        Story story = Story.ofNodes(3).start();
+        story.cut(N2, N3);
+        SimNodeTools.setSendsConditionSupport(story.machine(N3), false);
+        story.waitFor(seconds(2));
+        story.kill(N3);
+        story.waitFor(seconds(2));
+
+        assertThat(create(story, N1, SEAT))
+                .isInstanceOfSatisfying(
+                        WriteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).endsWith(": n3"));
+    }
 }

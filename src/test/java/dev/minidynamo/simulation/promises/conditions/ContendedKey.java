@@ -188,6 +188,11 @@ final class ContendedKey {
             stop.await();
         }
 
+        /** Keeps this write stopped, but no longer holds the other requests of its node. */
+        void letLaterRequestsPass() {
+            holds.remove(stop);
+        }
+
         void resume() {
             if (stop != null) {
                 stop.release();

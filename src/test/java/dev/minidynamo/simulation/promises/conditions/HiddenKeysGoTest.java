@@ -89,6 +89,20 @@ class HiddenKeysGoTest {
     }
 
     @Test
+    void aProposalStaysUntilAQuorumCanSettleIt() {
+        story = Story.ofNodes(3).start();
+        List<Key> keys = keys(0, 1);
+        abandonProposals(keys, ABSENT);
+        story.nodes().forEach(node -> story.cut(node, (node + 1) % 3));
+        story.waitFor(seconds(16));
+
+        story.healNetwork();
+        story.waitFor(seconds(12));
+
+        assertThat(story.get(N2, keys.getFirst(), QUORUM)).hasValues("Ann");
+    }
+
+    @Test
     void abandonedProposalsOfManyPagesAreFinished() {
         story = Story.ofNodes(3).start();
         abandonProposals(keys(0, 40), ABSENT);

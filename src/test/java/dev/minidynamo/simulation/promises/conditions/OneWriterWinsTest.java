@@ -135,6 +135,18 @@ class OneWriterWinsTest {
     }
 
     @Test
+    void aStoppedWriterDoesNotBlockTheOtherClientsOfItsNode() {
+        ann.beginAndStopBefore(PROPOSES, free);
+        ann.letLaterRequestsPass();
+
+        PendingAnswer<WriteOutcome> other =
+                story.clientOf(ann.node).writeIf(SEAT, text("Dora"), free, w(2, STRICT));
+
+        assertThat(story.waitForAnswer(other, seconds(3))).isWritten();
+        assertThat(ann.finish()).hasFailedItsCondition();
+    }
+
+    @Test
     void aWriterThatWasOvertakenDoesNotWinToo() {
         ann.beginAndStopBefore(PROPOSES, free);
         assertThat(bob.write(free)).isWritten();
