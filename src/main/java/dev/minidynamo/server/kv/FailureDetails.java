@@ -55,7 +55,11 @@ final class FailureDetails {
                             + "; "
                             + REPEAT_CONDITION;
             case WriteOutcome.Rejected rejected ->
-                    "no replica has stored the write: " + rejected.why() + advice(write.replicas());
+                    "no replica has stored the write: "
+                            + rejected.why()
+                            + (rejected.advice() == null
+                                    ? advice(write.replicas())
+                                    : "; " + rejected.advice());
             case WriteOutcome.Indeterminate failed ->
                     "too few replicas acknowledged the write (%d acknowledged, W=%d), but it may still become visible; %s"
                             .formatted(

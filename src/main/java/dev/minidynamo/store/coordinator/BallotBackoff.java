@@ -101,6 +101,13 @@ final class BallotBackoff {
         return elapsedMillis() < awaitedUntilMillis ? awaited : null;
     }
 
+    /**
+     * Whether to wait for members to report their version, as a node does soon after it has joined.
+     */
+    boolean mayAwaitMembers() {
+        return elapsedMillis() < Math.min(deadline.timeoutMillis() / 2, MAX_PATIENCE_MILLIS);
+    }
+
     /** Returns a random pause, which tends to be longer each time. */
     long nextPauseMillis() {
         pauses = Math.min(pauses + 1, MAX_PAUSE_MILLIS);

@@ -125,20 +125,23 @@ final class ConditionalPut {
         ClusterConfig cluster = rounds.replicas().config();
         String notStrict =
                 ConditionalWrite.whyNotStrict(options, cluster, rounds.replicas().keepsSiblings());
-        List<String> older =
+        List<String> unreported =
                 cluster.ids().stream()
                         .filter(supportsConditions.negate())
                         .map(NodeId::value)
                         .toList();
         if (notStrict != null) {
             fail(notStrict);
-        } else if (!older.isEmpty()) {
-            fail(
-                    "conditional writes need version 1.3.0 or later on every member; upgrade or"
-                            + " start the members that have not reported such a version: "
-                            + String.join(", ", older));
-        } else {
+        } else if (unreported.isEmpty()) {
             readKey(this::checkCondition);
+        } else if (backoff.mayAwaitMembers()) {
+            runner.retryAfter(backoff.nextPauseMillis(), this::restart);
+        } else {
+            fail(
+                    "conditional writes need version 1.3.0 or later on every member, and these"
+                            + " members have not reported such a version: "
+                            + String.join(", ", unreported),
+                    "upgrade or start them, and then retry");
         }
     }
 
@@ -151,8 +154,19 @@ final class ConditionalPut {
         } else if (turn.tryTake()) {
             readBallot(ballot -> awaitOtherBallot(key, ballot));
         } else {
-            contended = true;
-            forgetAttempt();
+            awaitTurn();
+        }
+    }
+
+    /**
+     * A waiting request keeps its value in memory, so it leaves half of the memory to other keys.
+     */
+    private void awaitTurn() {
+        contended = true;
+        forgetAttempt();
+        if (runner.memory().isNodeHalfFull()) {
+            fail(BytesInFlight.OVERLOADED);
+        } else {
             long millis = Math.min(backoff.patienceMillis(), runner.deadline().remainingMillis());
             turn.onFree(runner.waitAtMost(Math.max(1, millis), this::restart));
         }
@@ -360,12 +374,23 @@ final class ConditionalPut {
     }
 
     private void fail(String reason) {
-        String why = contended && runner.deadline().hasPassed() ? CONTENDED : reason;
+        if (contended && runner.deadline().hasPassed()) {
+            fail(CONTENDED, "retry after a short pause, or with a longer timeout");
+        } else {
+            fail(reason, null);
+        }
+    }
+
+    private void fail(String why, @Nullable String advice) {
         int w = options.quorum();
         answer(
                 proposed == null
                         ? new WriteOutcome.Rejected(
-                                why, rounds.replicas().reachableCopies(), w, rounds.report())
+                                why,
+                                advice,
+                                rounds.replicas().reachableCopies(),
+                                w,
+                                rounds.report())
                         : new WriteOutcome.Unsettled(why, w, rounds.report()));
     }
 

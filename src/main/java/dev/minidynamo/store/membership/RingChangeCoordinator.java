@@ -313,6 +313,7 @@ public final class RingChangeCoordinator {
         if (next.epoch() != current.changes() + 1) {
             objections.add(OTHER_RING);
         }
+        objections.addAll(voter.objectionsToNewMembers(next));
         if (!objections.isEmpty()) {
             leading = false;
             gossip.notifyListeners(current);

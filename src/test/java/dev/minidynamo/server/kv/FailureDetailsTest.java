@@ -29,6 +29,15 @@ class FailureDetailsTest {
     }
 
     @Test
+    void specificAdviceReplacesTheAdviceToTryAnotherNode() {
+        assertThat(
+                        FailureDetails.of(
+                                new WriteOutcome.Rejected(
+                                        "n3 is old", "upgrade it", 3, 2, CONDITIONAL)))
+                .endsWith("n3 is old; upgrade it");
+    }
+
+    @Test
     void onlyAPutCreatesAMissingKey() {
         assertThat(FailureDetails.of(new WriteOutcome.ConditionFailed(null, CONDITIONAL)))
                 .endsWith("send a PUT with If-None-Match: *");

@@ -29,9 +29,19 @@ public sealed interface WriteOutcome {
     /** At least W nodes durably hold this version, or one that supersedes it. */
     record Written(Version version, ReplicaAnswersReport rounds) implements WriteOutcome {}
 
-    /** No replica has stored the write, and it will never appear. */
-    record Rejected(String why, int live, int needed, ReplicaAnswersReport rounds)
-            implements WriteOutcome {}
+    /**
+     * No replica has stored the write, and it will never appear.
+     *
+     * @param advice what the client can do, or null if it should just retry at another node
+     */
+    record Rejected(
+            String why, @Nullable String advice, int live, int needed, ReplicaAnswersReport rounds)
+            implements WriteOutcome {
+
+        public Rejected(String why, int live, int needed, ReplicaAnswersReport rounds) {
+            this(why, null, live, needed, rounds);
+        }
+    }
 
     /** The write was not stored; {@code why} says what the client must do first. */
     record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {}

@@ -63,14 +63,27 @@ public final class ConditionSupporters {
         return ConditionSupport.ALL_MEMBERS;
     }
 
+    /** Whether the last message of a node came from a release without conditional writes. */
+    public boolean isOlder(NodeId node) {
+        return older.contains(node);
+    }
+
+    /** Records what any node says about itself, even one that has yet to join. */
+    public void observeSender(NodeId node, ConditionSupport report) {
+        if (report == ConditionSupport.NONE) {
+            older.add(node);
+        } else {
+            older.remove(node);
+        }
+    }
+
     /** Records the report in a message of a peer that has the same members as this node. */
     public void observe(NodeId peer, ConditionSupport report, List<NodeId> members) {
+        observeSender(peer, report);
         boolean changed = false;
         if (report == ConditionSupport.NONE) {
-            older.add(peer);
             changed = supporters.remove(peer);
         } else {
-            older.remove(peer);
             for (NodeId member : report == ConditionSupport.SENDER ? List.of(peer) : members) {
                 if (!includes(member) && !older.contains(member)) {
                     changed |= supporters.add(member);

@@ -7,6 +7,8 @@ import static dev.minidynamo.simulation.story.StoryTerms.N3;
 import static dev.minidynamo.simulation.story.StoryTerms.N4;
 import static dev.minidynamo.simulation.story.StoryTerms.N5;
 import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
+import static dev.minidynamo.simulation.story.StoryTerms.joining;
 import static dev.minidynamo.simulation.story.StoryTerms.keys;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
@@ -70,6 +74,34 @@ class ConditionsNeedOnlyAQuorumTest {
         SimNodeTools.setSendsConditionSupport(story.machine(N4), true);
         story.waitFor(seconds(2));
         assertThat(create(story, N1, SEAT)).isWritten();
+    }
+
+    @Test
+    void aWriteWaitsForTheFirstReportOfANodeThatHasJustJoined() {
+        Story story = Story.ofNodes(3).spares(1).start();
+        story.startNewcomer(N4);
+        story.waitFor(seconds(2));
+        story.beginRingChange(N1, joining(N4));
+        story.waitUntil(() -> story.node(N2).ring().contains(id(N4)), seconds(5));
+
+        assertThat(create(story, N2, SEAT)).isWritten();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOldNodeCanJoinOnlyBeforeTheFirstConditionalWrite(boolean written) {
+        Story story = Story.ofNodes(3).spares(1).start();
+        SimNodeTools.setSendsConditionSupport(story.machine(N4), false);
+        story.startNewcomer(N4);
+        story.waitFor(seconds(2));
+
+        if (written) {
+            assertThat(create(story, N1, SEAT)).isWritten();
+            assertThat(story.objectionTo(N1, joining(N4))).contains("n4", "1.3.0");
+            SimNodeTools.setSendsConditionSupport(story.machine(N4), true);
+        }
+
+        assertThat(story.objectionTo(N1, joining(N4))).isEmpty();
     }
 
     @Test

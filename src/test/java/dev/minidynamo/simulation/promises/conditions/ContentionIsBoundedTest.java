@@ -204,6 +204,20 @@ class ContentionIsBoundedTest {
         assertThat(bytesInFlight()).isZero();
     }
 
+    @Test
+    void waitingWritersLeaveMemoryForOtherKeys() {
+        story.clientOf(N2).writeIf(SEAT, text("Ann"), ABSENT, QUORUM);
+        story.waitUntil(() -> story.holds(N1, BALLOT.of(SEAT)), seconds(1));
+        story.kill(N2);
+
+        for (int i = 0; i < 30; i++) {
+            story.clientOf(N1).writeIf(SEAT, bytes(3_000 + i), ABSENT, QUORUM);
+        }
+        story.waitFor(50);
+
+        assertThat(story.tryPut(N1, key("other"), w(2))).isWritten();
+    }
+
     private long bytesInFlight() {
         return story.node(N1).coordinator().status().inFlightBytes();
     }
