@@ -42,7 +42,7 @@ class ChaosHistoryTest {
         assertThat(history.violations())
                 .singleElement()
                 .asString()
-                .contains("I6: a value came back");
+                .contains("I6: impossible with one copy");
     }
 
     @Test
@@ -70,7 +70,8 @@ class ChaosHistoryTest {
         assertThat(history.violations()).isEmpty();
         history.written(put, THIRD);
         read("a", put.value(), THIRD);
-        assertThat(history.violations()).anyMatch(one -> one.startsWith("I6: a value came back"));
+        assertThat(history.violations())
+                .anyMatch(one -> one.startsWith("I6: impossible with one copy"));
     }
 
     @Test
@@ -88,6 +89,6 @@ class ChaosHistoryTest {
         assertThat(history.violations())
                 .singleElement()
                 .asString()
-                .contains("I6: a value came back");
+                .contains("I6: impossible with one copy");
     }
 }
