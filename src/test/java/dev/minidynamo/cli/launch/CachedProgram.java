@@ -63,6 +63,8 @@ public final class CachedProgram {
     public static synchronized List<String> trainedOptions() {
         if (trainedOptions == null) {
             Path program = unpack(RealProcess.jar().toString());
+            // Released jars share the cache, and delete the folders that seem unused.
+            UnpackedProgramCache.keep(program);
             Path jar = program.resolveSibling("tests.jar");
             Path cache =
                     program.resolveSibling(
