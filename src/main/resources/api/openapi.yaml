@@ -60,6 +60,7 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "412": { $ref: "#/components/responses/OtherVersion" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
+        "500": { $ref: "#/components/responses/Bug" }
         "503": { $ref: "#/components/responses/Unavailable" }
     head:
       tags: [keys and values]
@@ -85,6 +86,7 @@ paths:
         "404": { description: No value is stored under this key. }
         "412": { description: The value has another version. }
         "414": { description: "The key is longer than 1,024 bytes." }
+        "500": { description: The request has failed because of a bug. }
         "503": { description: The quorum was not reached. }
     put:
       tags: [keys and values]
@@ -127,6 +129,7 @@ paths:
         "413": { $ref: "#/components/responses/ValueTooLarge" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
+        "500": { $ref: "#/components/responses/Bug" }
         "502": { $ref: "#/components/responses/NoAnswer" }
         "503": { $ref: "#/components/responses/WriteUnavailable" }
         "507": { $ref: "#/components/responses/DiskFull" }
@@ -153,6 +156,7 @@ paths:
         "412": { $ref: "#/components/responses/ConditionFailed" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
         "415": { $ref: "#/components/responses/Coded" }
+        "500": { $ref: "#/components/responses/Bug" }
         "502": { $ref: "#/components/responses/NoAnswer" }
         "503": { $ref: "#/components/responses/WriteUnavailable" }
         "507": { $ref: "#/components/responses/DiskFull" }
@@ -229,6 +233,7 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "412": { $ref: "#/components/responses/OtherVersion" }
         "414": { $ref: "#/components/responses/KeyTooLong" }
+        "500": { $ref: "#/components/responses/Bug" }
         "503": { $ref: "#/components/responses/Unavailable" }
     head:
       tags: [keys and values]
@@ -245,6 +250,7 @@ paths:
         "404": { description: No value is stored under this key. }
         "412": { description: The value has another version. }
         "414": { description: "The key is longer than 1,024 bytes." }
+        "500": { description: The request has failed because of a bug. }
         "503": { description: The quorum was not reached. }
     put:
       tags: [keys and values]
@@ -326,6 +332,7 @@ paths:
           description: The body or a value is too large, or there are too many lines; nothing was stored.
           content: *batchProblem
         "415": { $ref: "#/components/responses/Coded" }
+        "500": { $ref: "#/components/responses/Bug" }
         "502": { $ref: "#/components/responses/NoAnswer" }
         "503":
           description: >-
@@ -529,7 +536,7 @@ components:
     explain:
       name: explain
       in: query
-      description: Returns what each replica did, as JSON, instead of the usual answer.
+      description: Returns what each replica did, as JSON, instead of the usual body. Such a read never gets 304.
       allowEmptyValue: true
       schema: { type: boolean }
     context:
@@ -660,13 +667,14 @@ components:
         Dynamo-Context: { $ref: "#/components/headers/ReadContext" }
     Written:
       description: Stored on at least W replicas.
-      headers:
+      headers: &writtenHeaders
         Dynamo-Time: { $ref: "#/components/headers/DynamoTime" }
         ETag: { $ref: "#/components/headers/ETag" }
         Dynamo-Replicas: { $ref: "#/components/headers/DynamoReplicas" }
         Dynamo-Consistency: { $ref: "#/components/headers/DynamoConsistency" }
     ExplainedWrite:
       description: Stored. This is the answer with `explain=true`.
+      headers: *writtenHeaders
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Explained" }
@@ -682,7 +690,7 @@ components:
       description: The node does not know the name in the `Host` header, or the request comes from a page whose origin is not in the setting `origins`.
       content: *problem
     OtherVersion:
-      description: The value has another version than the one in `If-Match`, or is newer than `If-Unmodified-Since`.
+      description: The value or the page has another ETag than the one in `If-Match`, or the value is newer than `If-Unmodified-Since`.
       headers:
         Dynamo-Context: { $ref: "#/components/headers/ReadContext" }
       content: *problem
@@ -727,6 +735,9 @@ components:
       content: *problem
     KeyTooLong:
       description: The key is longer than 1,024 bytes, or than 1,014 bytes in a conditional write; nothing was stored.
+      content: *problem
+    Bug:
+      description: The request has failed because of a bug, which the node has logged. A write may have been stored.
       content: *problem
     NoAnswer:
       description: Only from the dashboard. The node to which it passed the write gave no answer, so the write may still appear.

@@ -48,6 +48,11 @@ public final class BufferedResponse {
         return this;
     }
 
+    public BufferedResponse headersOf(BufferedResponse other) {
+        headers.addAll(other.headers);
+        return this;
+    }
+
     public BufferedResponse body(String type, byte[] bytes) {
         contentType = type;
         body = bytes;

@@ -4,7 +4,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * The tags in a header {@code If-Match} or {@code If-None-Match}. It recognises a tag of this
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * <p>A proxy that compresses a response marks its tag, and many do not remove the mark from
  * requests. For the tag {@code 7-n1-3f}, nginx sends {@code W/"7-n1-3f"}, Apache {@code
  * "7-n1-3f-gzip"}, and Jetty {@code "7-n1-3f--gzip"}. So a tag counts wherever it stands between
- * characters that are neither letters nor digits.
+ * characters that are neither letters nor digits. No such mark has a comma.
  */
 record EntityTags(List<String> sent) {
 
@@ -23,11 +23,15 @@ record EntityTags(List<String> sent) {
     /** curl sends an empty tag after a response without an {@code ETag}. */
     private static final List<String> EMPTY = List.of("", "\"\"", WEAK + "\"\"");
 
+    /** One element of the list. A comma between quotes belongs to its tag (RFC 9110, §8.8.3). */
+    private static final Pattern ELEMENT = Pattern.compile("(?:[^,\"]++|\"[^\"]*+\"?+)++");
+
     /** Reads all lines of a header, and leaves out empty tags. */
     static EntityTags of(HttpFields headers, HttpHeader header) {
         return new EntityTags(
-                Stream.of(String.join(",", headers.getValuesList(header)).split(",", -1))
-                        .map(String::strip)
+                headers.getValuesList(header).stream()
+                        .flatMap(line -> ELEMENT.matcher(line).results())
+                        .map(element -> element.group().strip())
                         .filter(tag -> !EMPTY.contains(tag))
                         .toList());
     }
@@ -54,6 +58,7 @@ record EntityTags(List<String> sent) {
         int start = sent.indexOf(tag);
         return sent.equals(ANY)
                 || (start >= 0
+                        && !sent.contains(",")
                         && isBoundary(sent, start - 1)
                         && isBoundary(sent, start + tag.length()));
     }

@@ -55,7 +55,9 @@ final class FailureDetails {
                             + "; "
                             + REPEAT_CONDITION;
             case WriteOutcome.Rejected rejected ->
-                    "no replica has stored the write: "
+                    (hasRoundsOfCondition(rejected)
+                                    ? "the write has not taken effect, and never will: "
+                                    : "no replica has stored the write: ")
                             + rejected.why()
                             + (rejected.advice() == null
                                     ? advice(write.replicas())
@@ -70,9 +72,14 @@ final class FailureDetails {
         };
     }
 
+    /** In such rounds, replicas also acknowledge a ballot, or the value of an earlier write. */
+    private static boolean hasRoundsOfCondition(WriteOutcome write) {
+        return !write.rounds().steps().isEmpty();
+    }
+
     /** A conditional delete needs space too, so its client must not be told just to delete keys. */
     private static String ofFullReplicas(WriteOutcome.DiskFull write) {
-        boolean conditional = !write.rounds().steps().isEmpty();
+        boolean conditional = hasRoundsOfCondition(write);
         return "too few replicas have space (%s), but the write may still become visible; %s, or give the full nodes more disk space or heap; then %s"
                 .formatted(
                         whyFull(write.replicas()),

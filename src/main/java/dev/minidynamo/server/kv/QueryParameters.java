@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,14 @@ public final class QueryParameters {
                     .flatMap(List::stream)
                     .toList();
 
+    /** Names for a condition in Consul, etcd, CouchDB and Redis, and other likely guesses. */
+    private static final Pattern CONDITION =
+            Pattern.compile("(?i)cas|prev(Value|Index|Exist)|rev|nx|xx|etag|version|if.*");
+
+    private static final String USE_HEADER =
+            "; a condition is a header: send the ETag of the value in If-Match, or If-None-Match: *"
+                + " to write only if the key has no value";
+
     private final Map<String, byte[]> parameters = new TreeMap<>();
 
     /**
@@ -53,8 +62,11 @@ public final class QueryParameters {
         String name = new String(UriKeyParser.decode(parts[0]), StandardCharsets.UTF_8);
         if (!accepted.contains(name)) {
             throw ProblemException.badRequest(
-                    "the query parameter \"%s\" is unknown here; the parameters are %s"
-                            .formatted(ProblemException.excerpt(name), accepted));
+                    "the query parameter \"%s\" is unknown here; the parameters are %s%s"
+                            .formatted(
+                                    ProblemException.excerpt(name),
+                                    accepted,
+                                    CONDITION.matcher(name).matches() ? USE_HEADER : ""));
         }
 
         if (parameters.put(name, UriKeyParser.decode(parts.length == 1 ? "" : parts[1])) != null) {

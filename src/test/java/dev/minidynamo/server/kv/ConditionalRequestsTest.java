@@ -57,6 +57,28 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
                 .isEqualTo(404);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/kv?prefix=match",
+                "/kv?prefix=match&values=true",
+                "/kv?prefix=match&wait=60",
+                "/kv/match?wait=60",
+                "/kv/match?explain=true"
+            })
+    void everyKindOfReadHeedsIfMatchBeforeIfNoneMatch(String target) throws IOException {
+        put("/kv/match", "old");
+        String old = "If-Match: " + get(target).header("ETag") + "\r\n";
+        assertThat(send("GET", target, old, new byte[0]).status()).isEqualTo(200);
+        put("/kv/match", "new");
+
+        RawHttp.Answer refused = send("GET", target, old + "If-None-Match: *\r\n", new byte[0]);
+
+        assertThat(refused.status()).isEqualTo(412);
+        assertThat(refused.header("ETag")).isEqualTo(get(target).header("ETag"));
+        assertThat(refused.text()).contains("leave out If-Match");
+    }
+
     @Test
     @Tag("slow")
     void aDateIsHeededWhereNoVersionIsNamed() throws IOException {

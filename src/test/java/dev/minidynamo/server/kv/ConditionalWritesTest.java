@@ -50,6 +50,29 @@ class ConditionalWritesTest extends AbstractOneNodeTest {
     }
 
     @Test
+    void aDateIsIgnoredBesideATag() throws IOException {
+        String condition =
+                "If-Unmodified-Since: Mon, 01 Jan 2024 00:00:00 GMT\r\nIf-Match: "
+                        + put("/kv/dated", "1").header("ETag");
+
+        assertThat(putIf("/kv/dated", condition, "2").status()).isEqualTo(204);
+        assertThat(putIf("/kv/dated", condition, "3").status()).isEqualTo(412);
+    }
+
+    @Test
+    void anExplainedWriteHasTheTagForTheNextCondition() throws IOException {
+        String target = "/kv/report?explain=true";
+        RawHttp.Answer created = putIf(target, ABSENT, "Ann");
+        RawHttp.Answer refused = putIf(target, ABSENT, "Bob");
+
+        assertThat(List.of(created.status(), refused.status())).containsExactly(200, 412);
+        assertThat(List.of(created.header("ETag"), refused.header("ETag")))
+                .containsOnly(get("/kv/report").header("ETag"));
+        assertThat(refused.header("Content-Type")).isEqualTo("application/json");
+        assertThat(put(target, "Eve").header("ETag")).isEqualTo(get("/kv/report").header("ETag"));
+    }
+
+    @Test
     void aDeletedKeyMatchesNoTag() throws IOException {
         put("/kv/gone", "v");
         assertThat(send("DELETE", "/kv/gone", "If-Match: \"x\"\r\n", new byte[0]).status())
@@ -76,6 +99,10 @@ class ConditionalWritesTest extends AbstractOneNodeTest {
             delimiter = '|',
             value = {
                 "?mode=sloppy|If-None-Match: *|leave out mode=sloppy",
+                "?cas=0|Accept: */*|ETag of the value in If-Match",
+                "?prevExist=false|Accept: */*|If-None-Match: *",
+                "?If-Match=1|Accept: */*|a condition is a header",
+                "''|If-Match:;If-Unmodified-Since: Mon, 01 Jan 2024 00:00:00 GMT|If-Match is empty",
                 "''|If-Match:|If-Match is empty",
                 "''|If-Match: \"\"|If-Match is empty",
                 "''|If-None-Match: \"x\"|must be *",

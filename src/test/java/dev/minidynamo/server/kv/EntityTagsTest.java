@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,12 +37,22 @@ class EntityTagsTest {
                     "7-n1-3f0"           | false | false
                     "7-n1-3"             | false | false
                     "8-n1-3f-gzip"       | false | false
+                    "a,b", "7-n1-3f"     | true  | true
+                    "a,*,b"              | false | false
+                    "a, *                | false | false
+                    "a,7-n1-3f"          | false | false
+                    W/"a,7-n1-3f"        | false | false
                     "*"                  | false | false
                     ""                   | false | false
                     """)
     void aVersionIsRecognisedInsideAChangedTag(String header, boolean weakly, boolean strongly) {
         assertThat(of(header).includes(VERSION)).isEqualTo(weakly);
         assertThat(of(header).includesStrongly(VERSION)).isEqualTo(strongly);
+    }
+
+    @Test
+    void aLongHeaderDoesNotOverflowTheStack() {
+        assertThat(of("\"\"x".repeat(12_000) + "," + VERSION).includes(VERSION)).isTrue();
     }
 
     @ParameterizedTest

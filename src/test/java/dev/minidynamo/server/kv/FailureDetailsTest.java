@@ -34,7 +34,7 @@ class FailureDetailsTest {
                         FailureDetails.of(
                                 new WriteOutcome.Rejected(
                                         "n3 is old", "upgrade it", 3, 2, CONDITIONAL)))
-                .endsWith("n3 is old; upgrade it");
+                .isEqualTo("the write has not taken effect, and never will: n3 is old; upgrade it");
     }
 
     @Test

@@ -297,14 +297,10 @@ class ContractIT {
         String status = String.valueOf(answer.statusCode());
         assertThat(responses).as(what).containsKey(status);
         Map<String, Object> response = description.map(responses, status);
-        if (!what.contains("explain=true")) {
-            Map<String, Object> headers = description.map(response, "headers");
-            for (String name : headers.keySet()) {
-                if (!Boolean.FALSE.equals(description.map(headers, name).get("required"))) {
-                    assertThat(answer.headers().firstValue(name))
-                            .as(what + ": " + name)
-                            .isPresent();
-                }
+        Map<String, Object> headers = description.map(response, "headers");
+        for (String name : headers.keySet()) {
+            if (!Boolean.FALSE.equals(description.map(headers, name).get("required"))) {
+                assertThat(answer.headers().firstValue(name)).as(what + ": " + name).isPresent();
             }
         }
         body(description.map(response, "content"), answer, what);
