@@ -49,8 +49,9 @@
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
 @IF NOT "%__MVNW_ERROR__%"=="" exit /b 1
-@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_CMD__%" %*)
-@echo Cannot start maven from wrapper >&2 && exit /b 1
+@IF "%__MVNW_CMD__%"=="" (echo Cannot start maven from wrapper >&2 & exit /b 1)
+@REM (changed from the standard script: no block, which a parenthesis in an argument would end)
+@"%__MVNW_CMD__%" %*
 @GOTO :EOF
 : end batch / begin powershell #>
 

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,11 +48,10 @@ final class InheritedSystemProperties {
         }
         try {
             if (file == null || !Files.exists(file)) { // systems delete old temporary files
-                file = Files.createTempFile("mini-dynamo-", ".args");
+                Path folder = Path.of(LaunchFolders.CURRENT.forTemporaryFiles());
+                file = Files.createTempFile(folder, "mini-dynamo-", ".args");
                 file.toFile().deleteOnExit();
-                Files.write(
-                        file,
-                        lines.getBytes(Charset.forName(System.getProperty("sun.jnu.encoding"))));
+                Files.write(file, lines.getBytes(LaunchFolders.CURRENT.encoding()));
             }
             return List.of("@" + file);
         } catch (IOException e) {

@@ -2,6 +2,8 @@ package dev.minidynamo.cli.launch;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import dev.minidynamo.server.config.OperatingSystem;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,8 +85,17 @@ public final class NodeCommandLine {
                 program(
                         UnpackedProgramLoader.originalClassPath(),
                         UnpackedProgramLoader.classPath()));
-        command.addAll(arguments);
+        command.addAll(quoted(arguments, OperatingSystem.CURRENT));
         return command;
+    }
+
+    /**
+     * Returns the arguments in the form in which {@link ProcessBuilder} delivers them unchanged.
+     */
+    static List<String> quoted(List<String> arguments, OperatingSystem system) {
+        return system == OperatingSystem.WINDOWS
+                ? arguments.stream().map(WindowsArguments::quoted).toList()
+                : arguments;
     }
 
     /** Creates the {@link JvmClassCache} of the nodes in the background, for later commands. */

@@ -1,7 +1,5 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.OperatingSystem;
-
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
@@ -40,7 +38,6 @@ record UnpackedProgramCache(Path root) {
     /** Other folders are deleted when no server has used them for this time. */
     static final Duration MAX_UNUSED_TIME = Duration.ofMinutes(10);
 
-    private static final String NAME = "mini-dynamo";
     private static final String SCRATCH = "scratch-";
     private static final Pattern FOLDER_NAME = Pattern.compile("[0-9a-f-]{36}|" + SCRATCH + "\\d+");
     private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
@@ -61,26 +58,14 @@ record UnpackedProgramCache(Path root) {
     }
 
     private static Path unpackAnywhere(ProgramUnpacker unpacker) throws IOException {
-        try {
-            return open(cacheHome().resolve(NAME)).unpack(unpacker);
-        } catch (IOException | IllegalArgumentException noHome) {
-            String user = System.getProperty("user.name").replaceAll("\\W", "_");
-            return open(Path.of(System.getProperty("java.io.tmpdir"), NAME + "-" + user))
-                    .unpack(unpacker);
+        for (String root : LaunchFolders.CURRENT.forPrograms()) {
+            try {
+                return open(Path.of(root)).unpack(unpacker);
+            } catch (IOException | IllegalArgumentException e) {
+                // The next folder may work.
+            }
         }
-    }
-
-    private static Path cacheHome() {
-        boolean mac = OperatingSystem.CURRENT == OperatingSystem.MACOS;
-        return Stream.of("XDG_CACHE_HOME", "LOCALAPPDATA")
-                .map(System::getenv)
-                .filter(folder -> folder != null && !folder.isBlank())
-                .map(Path::of)
-                .findFirst()
-                .orElseGet(() ->
-                        Path.of(
-                                System.getProperty("user.home"),
-                                mac ? "Library/Caches" : ".cache"));
+        throw new IOException("no folder can hold the program");
     }
 
     /** Creates the root if necessary. Fails if another user could put a program there. */

@@ -126,6 +126,16 @@ final class WindowsArguments {
                                 i -> word.charAt(i) > 0x7F || word.charAt(i) == argument.charAt(i));
     }
 
+    /**
+     * Returns an argument as a word that {@link #split} restores. {@link ProcessBuilder} does not
+     * escape quotes, so the new process would drop them. {@code Launcher} has its own copy of this
+     * rule, because it is compiled separately, for an older Java.
+     */
+    static String quoted(String argument) {
+        // Backslashes are doubled only before a quote, which includes the closing one.
+        return '"' + argument.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1").replace("\"", "\\\"") + '"';
+    }
+
     /** Splits a command line by the rules of Microsoft's C library, which Java follows. */
     static List<String> split(String commandLine) {
         List<String> words = new ArrayList<>();

@@ -2,6 +2,8 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.config.OperatingSystem;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class NodeCommandLineTest {
 
@@ -29,6 +32,21 @@ class NodeCommandLineTest {
     void newObjectsTakeAtMostAThirdOfTheHeapAnd32Mebibytes(String heap, long mebibytes) {
         assertThat(NodeCommandLine.jvmFlags(heap, 2))
                 .contains("-XX:MaxNewSize=" + (mebibytes << 20), "-Xms" + (3 * mebibytes << 20));
+    }
+
+    @Test
+    void flagsKeepTheirQuotesOnTheWayToANode() {
+        List<String> flags =
+                List.of(
+                        "--spring.application.json={\"a\":\"b c\"}",
+                        "--a=\\\"",
+                        "--data-dir=C:\\a b\\",
+                        "--id=n1");
+
+        String line = String.join(" ", NodeCommandLine.quoted(flags, OperatingSystem.WINDOWS));
+
+        assertThat(WindowsArguments.split(line)).isEqualTo(flags);
+        assertThat(NodeCommandLine.quoted(flags, OperatingSystem.LINUX)).isEqualTo(flags);
     }
 
     @Test

@@ -157,6 +157,14 @@ class PowerShellTest {
         assertThat(inPowerShell(List.of("./batch.ps1", "exit 0"))).isEqualTo(expected);
     }
 
+    /** cmd.exe inserts the arguments first, so {@code interval(100ms)} would end a block. */
+    @Test
+    void theWrapperForWindowsUsesItsArgumentsOutsideOfBlocks() throws IOException {
+        assertThat(found("(.*%\\*.*)", Path.of("mvnw.cmd")))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).startsWith("@").doesNotContain("("));
+    }
+
     private static List<String> blocks(String languages, Path page) throws IOException {
         return found("(?s)```(?:" + languages + ")\n(.*?)```", page)
                 .flatMap(String::lines)
