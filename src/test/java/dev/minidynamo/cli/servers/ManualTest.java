@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.system.support.ManualCommands;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
+
+import picocli.CommandLine.ParseResult;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +59,43 @@ class ManualTest {
             }
         }
         assertThat(commands).isGreaterThan(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mini-dynamo@, agent", "mini-dynamo-dashboard, console"})
+    void aSystemdUnitRunsTheInstalledJarWithKnownFlags(String unit, String command)
+            throws IOException {
+        MatchResult start =
+                found(
+                                Pattern.compile("ExecStart=.* -jar (\\S+) (.*)"),
+                                "../deploy/systemd/" + unit + ".service")
+                        .getFirst();
+
+        ParseResult parsed =
+                MainCommand.commandLine(MiniDynamoApplication.class)
+                        .parseArgs(start.group(2).split(" "))
+                        .subcommand();
+
+        assertThat(parsed.commandSpec().name()).isEqualTo(command);
+        assertThat(parsed.unmatched()).isEmpty();
+        assertThat(ManualCommands.block("sh machines-install")).contains(start.group(1));
+    }
+
+    @Test
+    void eachOfTheThreeMachinesHasAnAgentAndIsInTheCertificate(@TempDir Path folder)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("nodes.json"), ManualCommands.block("json machines"));
+        String commands = ManualCommands.block("sh machines-pack");
+
+        assertThat(NodesFile.read(file.toString(), new MockEnvironment()).nodes())
+                .hasSize(3)
+                .allSatisfy(node -> {
+                    String host = HostPort.parse(node.address()).host();
+                    assertThat(node.agent()).startsWith(host + ":");
+                    assertThat(commands).contains("ip:" + host);
+                });
     }
 
     @Test
