@@ -58,6 +58,11 @@ final class SettingWarnings {
         if (settings.otherSecret() != null && settings.secret() == null) {
             warnings.add("other-secret is ignored, because secret is not set.");
         }
+        if (settings.heap() != null && !settings.id().isEmpty()) {
+            warnings.add(
+                    "heap is ignored with --id; give Java the option -Xmx%s instead."
+                            .formatted(settings.heap()));
+        }
         if (ClassUtils.isPresent("org.springframework.boot.devtools.restart.Restarter", null)) {
             warnings.add(
                     "The automatic restart of devtools is off. Restart on the dashboard gives a"
@@ -65,9 +70,6 @@ final class SettingWarnings {
         }
         // Only flags count below. Variables and files are often shared with other processes.
         List<String> flags = flags(environment).map(flag -> flag.replace("dynamo.", "")).toList();
-        if (flags.contains("--id") && flags.contains("--heap")) {
-            warnings.add("--heap is ignored with --id; give Java the option -Xmx instead.");
-        }
         if (flags.contains("--id") && flags.contains("--read-only")) {
             warnings.add("--read-only is ignored with --id; only a dashboard can be read-only.");
         }

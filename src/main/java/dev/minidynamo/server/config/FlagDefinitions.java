@@ -44,7 +44,7 @@ public final class FlagDefinitions {
                 "--heap",
                 "SIZE",
                 "The Java heap of each node, which limits the number of keys (default: a twelfth of"
-                        + " the memory, 256m to 2g).");
+                        + " the memory, 256m to 2g). With --id, use Java's -Xmx instead.");
         addReadOnlyFlag();
         addHidden(onOff("--supervised"));
         addNodeFlags();

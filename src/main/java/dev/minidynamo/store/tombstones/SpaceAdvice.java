@@ -24,7 +24,7 @@ public record SpaceAdvice(
                 helps ? space.deadIndexBytes() : 0,
                 space.indexBytes(),
                 "it",
-                "increase the setting heap");
+                "increase the setting heap (-Xmx if you start the node with --id)");
     }
 
     public String forDisk() {

@@ -58,7 +58,7 @@ class SettingWarningsTest {
                     id=n1 hintwal=old/hints.wal       | hintwal is ignored
                     id=n1 kvsnap=old/kv.json          | kvsnap is ignored
                     other-secret=hush                 | other-secret is ignored
-                    id=n1 heap=1g                     | --heap is ignored
+                    id=n1 heap=1g                     | heap is ignored
                     id=n1 read-only=true              | --read-only is ignored
                     id=n1 zone=a                      | --zone is ignored
                     id=n1 agent=h:1                   | --agent is ignored
@@ -71,11 +71,18 @@ class SettingWarningsTest {
     @ValueSource(
             strings = {
                 "heap=1g read-only=true",
+                "node=n1 heap=1g",
                 "id=n4 join=h:1 zone=a agent=h:2",
                 "secret=a other-secret=b"
             })
     void aSettingWithItsEffectIsNotNamed(String flags) {
         assertThat(unused(flags)).isEmpty();
+    }
+
+    @Test
+    void aHeapFromAFileOrAVariableIsNamedWithTheOptionThatWorks() {
+        environment.setProperty("dynamo.heap", "3g");
+        assertThat(unused("id=n1")).singleElement().asString().contains("-Xmx3g");
     }
 
     private List<String> unused(String flags) {

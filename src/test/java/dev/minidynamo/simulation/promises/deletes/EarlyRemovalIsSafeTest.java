@@ -125,7 +125,9 @@ class EarlyRemovalIsSafeTest {
 
         assertThat(story.node(N2).store().status().deadIndexBytes()).isZero();
         assertThat(fill("next/", 1, 0)).isGreaterThan(keys * 3 / 4);
-        assertThatRefusalAndHealthSay("full; delete keys, or increase the setting heap");
+        assertThatRefusalAndHealthSay(
+                "full; delete keys, or increase the setting heap (-Xmx if you start the node with"
+                    + " --id)");
     }
 
     @Test
