@@ -17,6 +17,13 @@ public final class SecretSanitizer implements SanitizingFunction {
     private static final Pattern CONFIDENTIAL_VALUE =
             Pattern.compile("PRIVATE KEY-----|://[^/\\s:]*:[^/\\s]*@|(?i:secret|token|password)=");
 
+    /**
+     * A file that is given inline, such as a key store. With {@code base64:${STORE}}, the variable
+     * lacks the prefix, so the beginnings of PKCS #12, JKS, JCEKS and PEM in Base64 count too.
+     */
+    private static final Pattern INLINE_FILE =
+            Pattern.compile("base64:|(?:MI|/u3\\+7Q|zs7Ozg|LS0tLS1)[A-Za-z0-9+/]{50}");
+
     private static final SanitizingFunction BY_SPRING_BOOT =
             SanitizingFunction.sanitizeValue()
                     .ifLikelyCredential()
@@ -35,6 +42,7 @@ public final class SecretSanitizer implements SanitizingFunction {
         boolean confidential =
                 CONFIDENTIAL_NAME.matcher(data.getKey()).find()
                         || CONFIDENTIAL_VALUE.matcher(value).find()
+                        || INLINE_FILE.matcher(value).find()
                         || settings.confidential().stream().anyMatch(value::contains);
         return confidential ? data.withSanitizedValue() : BY_SPRING_BOOT.applyUnlessFiltered(data);
     }

@@ -6,9 +6,11 @@ import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.io.ResourceLoader;
 
 import java.util.Map;
 import java.util.Set;
@@ -55,11 +57,14 @@ public record TlsSettings(
                         .getBundle();
         PemSslBundleProperties pem = bundles.getPem().get(name);
         JksSslBundleProperties jks = bundles.getJks().get(name);
+        // As in Spring Boot's SslAutoConfiguration, a location without a prefix is a file.
+        ResourceLoader files =
+                ApplicationResourceLoader.get(application, /* preferFileResolution= */ true);
         if (pem != null) {
-            return PropertiesSslBundle.get(pem, application);
+            return PropertiesSslBundle.get(pem, files);
         }
         if (jks != null) {
-            return PropertiesSslBundle.get(jks, application);
+            return PropertiesSslBundle.get(jks, files);
         }
         Set<String> names = new TreeSet<>(bundles.getPem().keySet());
         names.addAll(bundles.getJks().keySet());

@@ -16,6 +16,7 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
@@ -47,6 +48,12 @@ public abstract class RequestGate extends Handler.Wrapper {
             http.setUriCompliance(ANY_KEY);
             http.setHeaderCacheCaseSensitive(true); // keeps the case of content types
             http.setFormEncodedMethods("POST"); // "curl -X PUT -d" declares its value as a form
+            SecureRequestCustomizer tls = http.getCustomizer(SecureRequestCustomizer.class);
+            if (tls != null) {
+                // Probes and proxies use names that the certificate lacks. Each server has its own
+                // check of host names.
+                tls.setSniHostCheck(false);
+            }
         }
     }
 

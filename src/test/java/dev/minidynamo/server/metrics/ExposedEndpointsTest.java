@@ -30,6 +30,8 @@ import java.nio.charset.StandardCharsets;
             "pem=-----BEGIN EC PRIVATE KEY-----abc",
             "proxy=http://ann:abc@proxy.example",
             "options=-Djavax.net.ssl.keyStorePassword=abc",
+            "bundle.location=base64:Zk3store",
+            "store=MIIEJAIBAzCCA84GCSqGSIb3DQEHAaCCA78EggO7MIIDtzCCAR4GCSqGSIb3DQEH",
             "home=http://home.example:8080/@ann",
             "management.endpoints.web.exposure.include=*",
             "management.endpoint.env.show-values=always",
@@ -56,6 +58,7 @@ class ExposedEndpointsTest {
         "env/pem, ******",
         "env/proxy, ******",
         "env/options, ******",
+        "env/store, ******",
         "env/home, home.example",
         "configprops, resolveLazily",
         "threaddump, node-n1",
@@ -71,7 +74,9 @@ class ExposedEndpointsTest {
         assertThat(RawHttp.send(port, "GET", path, "", new byte[0]).status()).isEqualTo(401);
         RawHttp.Answer answer = RawHttp.send(port, "GET", path, SECRET, new byte[0]);
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.text()).contains(content).doesNotContain("Xq7hush", "Wv9psst");
+        assertThat(answer.text())
+                .contains(content)
+                .doesNotContain("Xq7hush", "Wv9psst", "Zk3store");
     }
 
     @Test

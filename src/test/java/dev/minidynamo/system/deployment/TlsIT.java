@@ -60,6 +60,7 @@ class TlsIT {
         folder.write(
                 "application.yaml",
                 ManualCommands.block("yaml tls")
+                        .replace("file:tls/node", tls.toAbsolutePath() + "/node") // a plain path
                         .replace("file:tls", "file:" + tls.toAbsolutePath()));
         ports = RealFolder.freePorts(4);
         folder.write(
@@ -103,6 +104,7 @@ class TlsIT {
 
     private static Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
+        environment.put("DYNAMO_HOSTS", "kv.example.com");
         environment.put("TLS_PASSWORD", PASSWORD);
         environment.put(
                 "SPRING_CONFIG_ADDITIONAL_LOCATION",
@@ -138,6 +140,19 @@ class TlsIT {
     }
 
     @Test
+    void runningNodesAcceptAKeyThatTheScriptHasRenewed() throws Exception {
+        shell(
+                "mkdir later; cp -R tls later; cd later; sh '"
+                        + Path.of("deploy/tls.sh").toAbsolutePath()
+                        + "'");
+
+        assertThat(folder.read("later/tls/client.pem")).isNotEqualTo(folder.read("tls/client.pem"));
+        try (HttpClient renewed = client(folder.path().resolve("later/tls/client.p12"))) {
+            assertThat(send(renewed, "GET", url("n1", "/health")).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
     void nothingIsServedInTheClear() {
         String plain = url("n1", "/kv/first").replace("https:", "http:");
         assertThatThrownBy(() -> send(member, "GET", plain)).isInstanceOf(IOException.class);
@@ -166,6 +181,30 @@ class TlsIT {
                         .replace("curl ", "curl -sS --fail ")
                         .replace("localhost:9001", "localhost:" + ports.getFirst())
                         .replace("target/mini-dynamo.jar", RealProcess.jar().toString()));
+    }
+
+    /**
+     * Kubernetes probes a pod by its address, and a proxy passes on the name that a client used.
+     */
+    @Test
+    void hostNamesThatTheCertificateLacksAreCheckedAsWithoutTls() throws Exception {
+        for (String server : List.of(url("n1", ""), dashboard())) {
+            assertThat(status("127.0.0.2", server + "/actuator/health/liveness")).isEqualTo("200");
+            assertThat(status("kv.example.com", server + "/kv/first")).isEqualTo("200");
+            assertThat(status("other.example.com", server + "/kv/first")).isEqualTo("403");
+        }
+    }
+
+    /** Uses curl, because Java's client does not let its caller choose the header Host. */
+    private static String status(String host, String url) throws Exception {
+        shell(
+                "curl -sS --cacert tls/authority.pem --cert tls/client.p12:$TLS_PASSWORD"
+                    + " --cert-type P12 -o /dev/null -w '%{http_code}' -H 'Host: "
+                        + host
+                        + "' "
+                        + url
+                        + " >status");
+        return folder.read("status");
     }
 
     @Test
