@@ -33,8 +33,7 @@ final class ReadRepairer {
      * because its write may still be under way, or if too many repairs are under way.
      */
     void repair(NodeId stale, Key key, Cell newest, long timeoutMillis) {
-        long ageMillis = clock.wallMillis() - newest.version().wallMillis();
-        if (Math.abs(ageMillis) < youngMillis) {
+        if (isYoung(newest)) {
             return;
         }
         if (repairsInFlight >= MAX_REPAIRS_IN_FLIGHT) {
@@ -45,5 +44,16 @@ final class ReadRepairer {
         repairsInFlight++;
         Request write = new Request.Write(key, newest, Request.Cause.READ_REPAIR, null);
         transport.send(stale, write, Priority.CLIENT, timeoutMillis, _ -> repairsInFlight--);
+    }
+
+    /** Counts a repair by a strict request, unless it may only have overtaken the write itself. */
+    void countWriteBack(Cell newest) {
+        if (!isYoung(newest)) {
+            counters.repairs++;
+        }
+    }
+
+    private boolean isYoung(Cell cell) {
+        return Math.abs(clock.wallMillis() - cell.version().wallMillis()) < youngMillis;
     }
 }

@@ -159,6 +159,12 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
                 : open && !inRead.hasFailed() && !replicas.mayHaveLostData(node.id);
     }
 
+    /** Whether this is the write-back of a read in which the node has reported an older copy. */
+    boolean repairs(RoundParticipant node) {
+        RoundParticipant inRead = write.cause() == Cause.READ_REPAIR ? inPrecedingRead(node) : null;
+        return inRead != null && inRead.hasReportedCopy() && !inRead.holds(write.cell());
+    }
+
     private @Nullable RoundParticipant inPrecedingRead(RoundParticipant node) {
         return precedingRead == null ? null : precedingRead.participant(node.id);
     }
