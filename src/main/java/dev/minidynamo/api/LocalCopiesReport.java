@@ -14,7 +14,8 @@ import java.util.List;
  * those that changed last.
  *
  * @param complete whether the node has no copy of any other key
- * @param hintsReceived the number of hints that other nodes have delivered since this one started
+ * @param hintsReceived the number of hints that other nodes have delivered since this one started,
+ *     without ballots and proposals
  */
 public record LocalCopiesReport(
         long startedMillis,

@@ -1,12 +1,15 @@
 package dev.minidynamo.cli.commands;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+
 import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.lag.LagEstimator;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.hints.HintStatus;
@@ -52,6 +55,9 @@ public final class StatusCommand extends AbstractRingCommand {
     /** The URLs that gave no answer. Each further request would wait for its timeout again. */
     private final Set<String> silent = new HashSet<>();
 
+    /** The field {@code catchingUp} of the JSON, and its text in the table. */
+    record CatchUp(@Nullable Integer percent, long lackingKeys, @JsonIgnore String text) {}
+
     @Override
     int run() {
         CommandClient client = client();
@@ -76,10 +82,12 @@ public final class StatusCommand extends AbstractRingCommand {
             row.put(
                     CATCHING_UP,
                     report != null && state.equals(NodeCondition.UP.word())
-                            ? CatchUpProgress.of(
+                            ? LagEstimator.whileCatchingUp(
                                             report.node(),
                                             byId,
                                             node -> ownership.getOrDefault(node, 0.0))
+                                    .map(lag ->
+                                            new CatchUp(lag.percent(), lag.keys(), lag.progress()))
                                     .orElse(null)
                             : null);
             rows.add(row);
@@ -279,8 +287,8 @@ public final class StatusCommand extends AbstractRingCommand {
         for (Map<String, @Nullable Object> row : rows) {
             Map<String, @Nullable Object> shown = new LinkedHashMap<>(row);
             String progress = "";
-            if (shown.remove(CATCHING_UP) instanceof CatchUpProgress catchUp) {
-                shown.put("state", CatchUpProgress.WORD);
+            if (shown.remove(CATCHING_UP) instanceof CatchUp catchUp) {
+                shown.put("state", NodeLag.CATCHING_UP);
                 progress = "  " + catchUp.text();
             }
             Object[] cells =

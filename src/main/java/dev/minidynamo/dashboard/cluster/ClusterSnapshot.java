@@ -2,23 +2,22 @@ package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.dashboard.lag.LagEstimator;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The state of the cluster at one moment, as the dashboard sees it.
  *
  * <p>Every part of a page shows what one snapshot says. {@link ClusterAvailability}, {@link
- * NodeLag} and {@link NodeWarnings} draw the conclusions from it.
+ * LagEstimator} and {@link NodeWarnings} draw the conclusions from it.
  *
  * @param nodes the members in the order in which they joined, then the nodes that have not joined
  *     yet
@@ -91,19 +90,17 @@ public record ClusterSnapshot(
         return healthy().count();
     }
 
+    /**
+     * Counts the hints for a node. Like all counts of hints here, it omits ballots and proposals.
+     */
     public long hintsFor(String node) {
-        return nodes.stream().mapToLong(keeper -> keeper.report().hintsFor(node)).sum();
-    }
-
-    /** Like {@link #hintsFor}, but without ballots and proposals. */
-    public long clientHintsFor(String node) {
         return nodes.stream().mapToLong(keeper -> keeper.report().clientHintsFor(node)).sum();
     }
 
     /** Returns the nodes that keep hints for {@code node}. */
     public List<String> keepersFor(String node) {
         return nodes.stream()
-                .filter(keeper -> keeper.report().hintsFor(node) > 0)
+                .filter(keeper -> keeper.report().clientHintsFor(node) > 0)
                 .map(NodeSnapshot::id)
                 .toList();
     }
@@ -132,27 +129,29 @@ public record ClusterSnapshot(
     }
 
     public List<NodeSnapshot> catchingUp() {
-        return members().filter(node -> catchUpOf(node).isPresent()).toList();
+        return members().filter(this::isCatchingUp).toList();
     }
 
-    /** Returns the progress of a node that is up, and lacks data. */
-    public Optional<CatchUpProgress> catchUpOf(NodeSnapshot node) {
-        Map<NodeId, NodeReport> reports =
-                running()
-                        .collect(
-                                Collectors.toMap(other -> other.view().id(), NodeSnapshot::report));
-        return node.healthy()
-                ? CatchUpProgress.of(node.view().id(), reports, ring::ownership)
-                : Optional.empty();
+    public boolean isCatchingUp(NodeSnapshot node) {
+        return lagEstimator().isCatchingUp(node.reported());
     }
 
     public NodeLag lagOf(NodeSnapshot node) {
-        return NodeLag.of(this, node);
+        return lagEstimator().lagOf(node.reported());
+    }
+
+    private LagEstimator lagEstimator() {
+        return new LagEstimator(
+                nodes.stream().map(NodeSnapshot::reported).toList(),
+                ring::ownership,
+                copies,
+                config().nodes().size() <= config().n(),
+                !links.isEmpty());
     }
 
     /** Returns the nodes that answer the dashboard, even if other nodes cannot reach them. */
     public Stream<NodeSnapshot> running() {
-        return nodes.stream().filter(node -> node.answering() && !node.condition().stopped());
+        return nodes.stream().filter(NodeSnapshot::running);
     }
 
     public ClusterAvailability availability() {

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.ProcessState;
 
@@ -66,7 +67,7 @@ final class NodeHistory {
     void update(ClusterSnapshot before, ClusterSnapshot cluster, NodeSnapshot node) {
         if (phase == Phase.FIRST_START) {
             if (isUsualStart(cluster, node)) {
-                if (node.healthy() && cluster.catchUpOf(node).isEmpty()) {
+                if (node.healthy() && !cluster.isCatchingUp(node)) {
                     phase = Phase.UP;
                     processMillis = node.report().startedMillis();
                 }
@@ -174,15 +175,15 @@ final class NodeHistory {
 
     private void listRecovery(NodeOutage current, ClusterSnapshot cluster, NodeSnapshot node) {
         long now = cluster.atMillis();
-        boolean catchingUp = cluster.catchUpOf(node).isPresent();
+        boolean catchingUp = cluster.isCatchingUp(node);
         boolean wasCatchingUp = phase == Phase.CATCHING_UP;
-        String andThen = catchingUp ? ", and is " + CatchUpProgress.WORD : "";
+        String andThen = catchingUp ? ", and is " + NodeLag.CATCHING_UP : "";
         if (phase == Phase.JOINING) {
             output.add("membership", "joined", "joined the ring" + andThen);
         } else if (phase == Phase.AWAY) {
             output.add("process", "up", current.describeReturn(now) + andThen);
         } else if (catchingUp && !wasCatchingUp) {
-            output.add("process", CatchUpProgress.WORD, "is " + CatchUpProgress.WORD);
+            output.add("process", NodeLag.CATCHING_UP, "is " + NodeLag.CATCHING_UP);
         }
         phase = catchingUp ? Phase.CATCHING_UP : Phase.UP;
         listed = NodeCondition.UP;

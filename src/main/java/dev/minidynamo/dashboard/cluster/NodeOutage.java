@@ -43,7 +43,7 @@ final class NodeOutage {
         countHints(cluster, node);
         boolean receives =
                 node.healthy()
-                        ? cluster.catchUpOf(node).isPresent() || !cluster.lagOf(node).behind()
+                        ? cluster.isCatchingUp(node) || !cluster.lagOf(node).behind()
                         : node.condition() == NodeCondition.STARTING && node.answering();
         if (!receives) {
             backMillis = cluster.atMillis();

@@ -4,6 +4,7 @@ import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.Server;
+import dev.minidynamo.dashboard.lag.LagEstimator;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.store.model.NodeId;
 
@@ -95,9 +96,12 @@ public record NodeSnapshot(
         return report().events().stream().anyMatch(event -> event.kind().equals("blank"));
     }
 
-    /** Whether anti-entropy is on, and has run since the node started. */
-    boolean hasRunAntiEntropy() {
-        return report().antiEntropy().enabled() && report().antiEntropy().lastRunMillis() > 0;
+    boolean running() {
+        return answering() && !condition.stopped();
+    }
+
+    LagEstimator.Reported reported() {
+        return new LagEstimator.Reported(view.id(), report(), running(), healthy());
     }
 
     /** Whether the node serves reads and writes. */

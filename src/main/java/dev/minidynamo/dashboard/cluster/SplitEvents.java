@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.dashboard.cluster.EventTimeline.Event;
+import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -22,7 +23,7 @@ final class SplitEvents {
         CUT_OFF("process", NodeCondition.CUT_OFF.word(), "are cut off"),
         MISSED_WRITES("hints", "hint stored", "missed writes, which other nodes kept as hints"),
         BACK("process", "up", "are back"),
-        CATCHING_UP("process", CatchUpProgress.WORD, "are " + CatchUpProgress.WORD),
+        CATCHING_UP("process", NodeLag.CATCHING_UP, "are " + NodeLag.CATCHING_UP),
         REPAIRED("repair", "repaired", "repaired stale replicas"),
         CAUGHT_UP("repair", "synchronised", "have caught up");
 

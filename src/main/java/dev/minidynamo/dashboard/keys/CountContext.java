@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.keys;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.FolderLag;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
@@ -84,7 +85,7 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
                         .flatMapToLong(keeper ->
                                 keeper.hints().targets().stream()
                                         .filter(hints ->
-                                                hints.count() > 0
+                                                hints.clientKeys() > 0
                                                         && hints.target()
                                                                 .equals(target.view().id()))
                                         .mapToLong(hints ->
@@ -106,7 +107,7 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
     }
 
     /** Returns a node's share of keys, as pending if their last write explains a difference. */
-    KeyCount.Share allowingForWrites(String node, KeyCount.Share share, long writtenMillis) {
+    FolderLag allowingForWrites(String node, FolderLag share, long writtenMillis) {
         return share.differs() && !behind.contains(node) && writtenMillis > settledMillis
                 ? share.asPending()
                 : share;

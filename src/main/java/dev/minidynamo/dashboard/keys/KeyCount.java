@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.keys;
 
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.lag.FolderLag;
+import dev.minidynamo.dashboard.lag.FolderLag.Missed;
 import dev.minidynamo.store.storage.index.KeyFolderPage.Tally;
 
 import java.util.Comparator;
@@ -26,84 +27,11 @@ public record KeyCount(
         Tally tally,
         boolean certain,
         boolean sameSize,
-        Map<String, Share> shares,
+        Map<String, FolderLag> shares,
         Map<String, Missed> missed) {
 
-    public KeyCount(Tally tally, boolean certain, Map<String, Share> shares) {
+    public KeyCount(Tally tally, boolean certain, Map<String, FolderLag> shares) {
         this(tally, certain, true, shares, Map.of());
-    }
-
-    /** Of the keys that a node owns, how many were written since it stopped. */
-    public record Missed(long keys, long owned) {}
-
-    /**
-     * What one node has of these keys.
-     *
-     * @param owned how many of the keys it owns
-     * @param old whether any of its copies lacks the last write
-     * @param oldKeys how many are known to lack it
-     * @param foreign how many of its copies belong to other nodes
-     * @param disputed whether its copies differ from another owner's, and the counts do not show
-     *     which are newer
-     * @param pending whether its count differs only because writes are under way
-     */
-    public record Share(
-            long keys,
-            long owned,
-            boolean old,
-            long oldKeys,
-            long foreign,
-            boolean disputed,
-            boolean pending) {
-
-        Share(long keys, long owned, boolean old) {
-            this(keys, owned, old, 0, 0, false, false);
-        }
-
-        Share asPending() {
-            return new Share(keys, keys - foreign, false, 0, foreign, false, true);
-        }
-
-        /**
-         * Whether the node lacks writes or deletes. Copies that it has to hand over are no fault.
-         */
-        public boolean differs() {
-            return old || disputed || current() != owned;
-        }
-
-        /** Returns the length of the bar: the keys that the node owns, and has up to date. */
-        public long current() {
-            return keys - oldKeys - foreign;
-        }
-
-        /** There is no bar if an unknown number of copies is old, and no full bar in a dispute. */
-        public boolean hasBar() {
-            return owned > 0 && (!old || oldKeys > 0) && (!disputed || current() < owned);
-        }
-
-        /** Returns the length of a bar that is not full, such as "57 %"; otherwise empty. */
-        public String percent() {
-            return hasBar() && current() < owned ? 100 * current() / owned + " %" : "";
-        }
-
-        /** Says how the node differs from the others; empty if it does not. */
-        public String remark() {
-            long lacking = owned - current();
-            if (lacking > 0) {
-                return DisplayFormat.number(lacking)
-                        + (oldKeys == 0 ? " missing" : lacking > oldKeys ? " to get" : " old");
-            }
-            if (old) {
-                return "some are old";
-            }
-            if (disputed) {
-                return "copies differ";
-            }
-            if (foreign > 0) {
-                return DisplayFormat.number(foreign) + " to move";
-            }
-            return lacking == 0 ? "" : DisplayFormat.number(-lacking) + " only here";
-        }
     }
 
     /**
@@ -128,14 +56,14 @@ public record KeyCount(
             agreed &= tallies.stream().allMatch(one -> one.keyHash() == middle.keyHash());
             sameSize &= tallies.stream().allMatch(one -> one.bytes() == middle.bytes());
         }
-        Map<String, Share> shares = new HashMap<>();
+        Map<String, FolderLag> shares = new HashMap<>();
         long writtenMillis =
                 counts.values().stream()
                         .mapToLong(node -> sum(node).newestMillis())
                         .max()
                         .orElse(0);
         for (String node : counts.keySet()) {
-            Share share = share(node, counts, chosen, behind);
+            FolderLag share = share(node, counts, chosen, behind);
             shares.put(node, context.allowingForWrites(node, share, writtenMillis));
         }
         return new KeyCount(
@@ -174,36 +102,28 @@ public record KeyCount(
         return missed;
     }
 
-    private static Share share(
+    private static FolderLag share(
             String node,
             Map<String, Map<String, Tally>> counts,
             Map<String, Tally> chosen,
             Set<String> behind) {
         Map<String, Tally> has = counts.getOrDefault(node, Map.of());
-        long owned = 0;
-        long foreign = 0;
-        long oldKeys = 0;
-        boolean old = false;
-        boolean disputed = false;
+        FolderLag lag = FolderLag.NONE;
         for (var entry : chosen.entrySet()) {
             String owners = entry.getKey();
             Tally own = has.getOrDefault(owners, Tally.NONE);
-            if (!isOwner(node, owners)) {
-                foreign += own.keys();
-                continue;
-            }
-            OwnerStanding standing =
-                    OwnerStanding.of(
-                            own,
-                            behind.contains(node),
-                            talliesOf(counts, owners, Set.of()),
-                            talliesOf(counts, owners, behind));
-            owned += standing.disputed() ? own.keys() : entry.getValue().keys();
-            oldKeys += standing.oldKeys();
-            old |= standing.old();
-            disputed |= standing.disputed();
+            FolderLag part =
+                    isOwner(node, owners)
+                            ? FolderLag.ofOwner(
+                                    own,
+                                    entry.getValue().keys(),
+                                    behind.contains(node),
+                                    talliesOf(counts, owners, Set.of()),
+                                    talliesOf(counts, owners, behind))
+                            : FolderLag.ofForeign(own);
+            lag = lag.plus(part);
         }
-        return new Share(sum(has).keys(), owned, old, oldKeys, foreign, disputed, false);
+        return lag;
     }
 
     static boolean isOwner(String node, String owners) {

@@ -5,6 +5,7 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyPage;
 import dev.minidynamo.api.ListCursor;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.lag.FolderLag;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -136,17 +137,13 @@ public record KeyListing(
         }
         // A read returns the newest copy, even if only one owner has it.
         Tally tally = sum(newest);
-        Map<String, KeyCount.Share> shares = new HashMap<>();
+        Map<String, FolderLag> shares = new HashMap<>();
         for (String node : nodes) {
             KeyFolderPage.Row row = byNode.get(node);
             boolean owner =
                     newest.byOwners().keySet().stream()
                             .anyMatch(owners -> KeyCount.isOwner(node, owners));
-            KeyCount.Share share =
-                    new KeyCount.Share(
-                            row == null ? 0 : 1,
-                            owner ? 1 : 0,
-                            row != null && sum(row).newestMillis() < tally.newestMillis());
+            FolderLag share = FolderLag.ofKey(row == null ? null : sum(row), owner, tally);
             shares.put(node, context.allowingForWrites(node, share, tally.newestMillis()));
         }
         return Row.of(
@@ -203,7 +200,7 @@ public record KeyListing(
     boolean hasPending() {
         return Stream.concat(Stream.ofNullable(total), rows.stream().map(Row::count))
                 .flatMap(count -> count.shares().values().stream())
-                .anyMatch(KeyCount.Share::pending);
+                .anyMatch(FolderLag::pending);
     }
 
     /** Returns the keys of the rows that are no folders. */

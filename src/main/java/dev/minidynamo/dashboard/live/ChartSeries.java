@@ -1,11 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.NodeReport;
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
-import dev.minidynamo.dashboard.cluster.NodeLag;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 
@@ -150,9 +149,7 @@ public final class ChartSeries {
     private String stateOf(ClusterSnapshot snapshot, NodeSnapshot node) {
         return switch (node.condition()) {
             case UP ->
-                    snapshot.catchUpOf(node).isPresent() && snapshot.keys() > 0
-                            ? CatchUpProgress.WORD
-                            : "up";
+                    snapshot.isCatchingUp(node) && snapshot.keys() > 0 ? NodeLag.CATCHING_UP : "up";
             case PAUSED -> "paused";
             case DOWN, STARTING, UNKNOWN -> everUp.contains(node.id()) ? "down" : "up";
             case SUSPECT, CUT_OFF, DISK_FULL -> "up";

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,23 +21,9 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
     }
 
-    /**
-     * Explains why there are more hints than keys: several nodes keep a hint of the same key, or
-     * some hints are for hidden keys.
-     */
+    /** Explains why there are more hints than keys: several nodes keep a hint of the same key. */
     private String contentOfHints() {
         long hints = snapshot.hints();
-        long hidden =
-                hints
-                        - snapshot.nodes().stream()
-                                .map(NodeSnapshot::id)
-                                .mapToLong(snapshot::clientHintsFor)
-                                .sum();
-        if (hidden > 0) {
-            return " ("
-                    + DisplayFormat.number(hidden)
-                    + (hidden == 1 ? " is a ballot or proposal)" : " are ballots or proposals)");
-        }
         long keys = snapshot.copies().keysOfHints(hints, _ -> true);
         return keys < hints ? " (" + DisplayFormat.count(keys, "key") + ")" : "";
     }
@@ -126,7 +112,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         addClause(
                 faults,
                 ids(catchingUp.stream().filter(node -> node.awaited().isEmpty()).toList()),
-                CatchUpProgress.WORD);
+                NodeLag.CATCHING_UP);
         for (NodeSnapshot node : catchingUp) {
             if (!node.awaited().isEmpty()) {
                 faults.add(

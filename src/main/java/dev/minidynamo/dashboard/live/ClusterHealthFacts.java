@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.NodeLag;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +70,8 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
             parts.add("some keys cannot be read");
         }
         for (NodeSnapshot node : snapshot.nodes()) {
-            if (snapshot.catchUpOf(node).isPresent()) {
-                parts.add(node.id() + " " + CatchUpProgress.WORD);
+            if (snapshot.isCatchingUp(node)) {
+                parts.add(node.id() + " " + NodeLag.CATCHING_UP);
             } else if (!node.healthy()) {
                 String state = node.id() + " " + node.condition().word();
                 long ageMillis = snapshot.atMillis() - node.sinceMillis();

@@ -5,9 +5,12 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.dashboard.live.Measure.Weight;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.storage.SetAsideStatus;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +26,19 @@ import java.util.List;
 public record HintsAndDiskColumn(
         String node,
         boolean stale,
-        KeyShare share,
+        KeyBar share,
         String problem,
         List<KeptHints> kept,
         List<Measure> hints,
         String note,
         LogUsageChart disk) {
+
+    /** The number of the node's keys, and what the bar beside it shows of its {@link NodeLag}. */
+    public record KeyBar(String keys, @Nullable Integer percent, boolean lacksWrites) {
+        public boolean isShort() {
+            return lacksWrites || (percent != null && percent < 100);
+        }
+    }
 
     /** The hints that the node keeps for one target, and the age of the oldest. */
     public record KeptHints(String target, String count, String oldest) {}
@@ -45,7 +55,7 @@ public record HintsAndDiskColumn(
                 node.answering() ? 0 : snapshot.atMillis() - node.lastReport().atMillis();
         List<KeptHints> kept =
                 node.report().hints().targets().stream()
-                        .filter(target -> target.count() > 0)
+                        .filter(target -> target.clientKeys() > 0)
                         .map(target -> kept(target, silentMillis))
                         .toList();
         List<Measure> hints =
@@ -53,12 +63,23 @@ public record HintsAndDiskColumn(
         return new HintsAndDiskColumn(
                 node.id(),
                 !node.answering(),
-                KeyShare.of(snapshot, node),
+                keyBar(snapshot, node),
                 node.answering() ? problem(snapshot, copies) : "",
                 kept,
                 hints,
                 note(node, hints),
                 withSetAside(LogUsageChart.of(node, copies.report(), sliceBytes), node));
+    }
+
+    private static KeyBar keyBar(ClusterSnapshot snapshot, NodeSnapshot node) {
+        if (node.lastReport().atMillis() == 0) {
+            return new KeyBar(DisplayFormat.NONE, null, false);
+        }
+        NodeLag lag = snapshot.lagOf(node);
+        return new KeyBar(
+                DisplayFormat.number(node.report().store().liveKeys()),
+                lag.percent(),
+                lag.lacksUncountedWrites());
     }
 
     private static LogUsageChart withSetAside(LogUsageChart disk, NodeSnapshot node) {
@@ -74,7 +95,7 @@ public record HintsAndDiskColumn(
     private static KeptHints kept(HintStatus.Target target, long silentMillis) {
         return new KeptHints(
                 target.target().value(),
-                DisplayFormat.number(target.count()),
+                DisplayFormat.number(target.clientKeys()),
                 DisplayFormat.duration(target.oldestAgeMillis() + silentMillis));
     }
 
@@ -113,16 +134,6 @@ public record HintsAndDiskColumn(
                         "to receive",
                         "hints that are kept for it on " + keepers,
                         Weight.NOTABLE);
-        long hidden = count - snapshot.clientHintsFor(node.id());
-        if (hidden > 0) {
-            return List.of(
-                    hints,
-                    Measure.of(
-                            hidden,
-                            "internal",
-                            "the ballots and proposals of conditional writes among these hints",
-                            Weight.USUAL));
-        }
         long keys = snapshot.copies().keysOfHints(count, node.view().id()::equals);
         if (keys == count) {
             return List.of(hints);

@@ -24,7 +24,7 @@ final class KeyTotal {
             StoreStatus store = node.report().store();
             copies += store.liveKeys();
             // A node that catches up also gets old tombstones.
-            if (node.answering() && snapshot.catchUpOf(node).isEmpty()) {
+            if (node.answering() && !snapshot.isCatchingUp(node)) {
                 long now = store.tombstones() + store.expired();
                 dead.put(node.id(), now);
                 atLeast -= Math.max(0, now - deadByNode.getOrDefault(node.id(), now));

@@ -6,6 +6,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeRoom;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -77,7 +78,11 @@ public record NodeFigures(
                     figure,
                     reportedAt > 0 ? text(figure, snapshot, node, reportedAt) : DisplayFormat.NONE);
         }
-        long hints = node.report().hints().count();
+        long hints =
+                node.report().hints().count()
+                        - node.report().hints().targets().stream()
+                                .mapToLong(HintStatus.Target::hidden)
+                                .sum();
         return new NodeFigures(
                 node.id(),
                 !node.answering(),
@@ -106,7 +111,7 @@ public record NodeFigures(
                             ? "before its start"
                             : DisplayFormat.ago(store.snapshot().atMillis(), now);
             case ANTI_ENTROPY -> antiEntropy(report.antiEntropy(), now);
-            case LACKING -> snapshot.lagOf(node).text();
+            case LACKING -> lacking(snapshot.lagOf(node));
             case CLOCK -> DisplayFormat.signedMillis(report.clock().offsetMillis());
             case UPTIME -> DisplayFormat.duration(now - report.startedMillis());
             case VERSION -> NodeRemarks.version(report);
@@ -118,6 +123,15 @@ public record NodeFigures(
         };
     }
 
+    private static String lacking(NodeLag lag) {
+        String number = DisplayFormat.number(lag.keys());
+        return switch (lag.accuracy()) {
+            case EXACT -> number;
+            case ESTIMATE -> "about " + number;
+            case LOWER_BOUND -> lag.isUnknown() ? "unknown" : "at least " + number;
+        };
+    }
+
     private static boolean hasLoadedSnapshot(ClusterSnapshot snapshot, NodeSnapshot node) {
         LocalCopiesReport copies = snapshot.copies().of(node.view().id()).report();
         return copies != null && copies.start().snapshotKeys() != null;
@@ -126,9 +140,9 @@ public record NodeFigures(
     private static String hints(HintStatus hints) {
         String waiting =
                 hints.targets().stream()
-                        .filter(target -> target.count() > 0)
+                        .filter(target -> target.clientKeys() > 0)
                         .map(target ->
-                                target.target() + ": " + DisplayFormat.number(target.count()))
+                                target.target() + ": " + DisplayFormat.number(target.clientKeys()))
                         .collect(Collectors.joining(", "));
         return (waiting.isEmpty() ? "none" : waiting) + (hints.paused() ? "; delivery paused" : "");
     }

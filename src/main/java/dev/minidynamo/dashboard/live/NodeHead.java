@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.dashboard.process.ProcessState;
 
 import java.util.ArrayList;
@@ -69,8 +69,8 @@ public record NodeHead(
         int previousSide = 0;
         for (NodeSnapshot node : snapshot.nodes()) {
             String action = actionsInProgress.getOrDefault(node.id(), "");
-            boolean catchingUp = snapshot.catchUpOf(node).isPresent();
-            String word = catchingUp ? CatchUpProgress.WORD : node.condition().word();
+            boolean catchingUp = snapshot.isCatchingUp(node);
+            String word = catchingUp ? NodeLag.CATCHING_UP : node.condition().word();
             int side = split.map(sides -> sides.sideOf(node.id())).orElse(0);
             NodeRemarks remarks = new NodeRemarks(snapshot, node);
             heads.add(

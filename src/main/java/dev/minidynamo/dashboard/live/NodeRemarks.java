@@ -2,7 +2,6 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.api.NodeReport;
-import dev.minidynamo.dashboard.cluster.CatchUpProgress;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
@@ -109,7 +108,7 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
     }
 
     private String percentCaughtUp() {
-        return snapshot.catchUpOf(node).map(CatchUpProgress::text).orElse("");
+        return snapshot.isCatchingUp(node) ? snapshot.lagOf(node).progress() : "";
     }
 
     String asOf() {

@@ -61,7 +61,7 @@ final class RecentCopyChanges {
         boolean repair = write.cause() != Cause.CLIENT && write.hintFor() == null;
         IndexEntry before = repair ? store.entry(write.key()) : null;
         return reply -> {
-            if (write.cause() == Cause.HINT && reply.isStored()) {
+            if (write.cause() == Cause.HINT && reply.isStored() && !write.key().isHidden()) {
                 hintsReceived++;
             }
             boolean unchanged = repair && Objects.equals(before, store.entry(write.key()));

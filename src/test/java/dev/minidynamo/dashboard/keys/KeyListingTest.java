@@ -10,7 +10,8 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.SampleCopies;
-import dev.minidynamo.dashboard.keys.KeyCount.Share;
+import dev.minidynamo.dashboard.keys.web.KeyShareCell;
+import dev.minidynamo.dashboard.lag.FolderLag;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
@@ -77,11 +78,11 @@ class KeyListingTest {
                 .isEqualTo(
                         Map.of(
                                 "n1",
-                                new Share(7, 7, false),
+                                new FolderLag(7, 7, false),
                                 "n3",
-                                new Share(11, 11, false),
+                                new FolderLag(11, 11, false),
                                 "n4",
-                                new Share(4, 4, false)));
+                                new FolderLag(4, 4, false)));
         assertThat(KeyListing.of(QUERY, pages, false, QUIET, "").total().about())
                 .isEqualTo("about ");
     }
@@ -98,7 +99,7 @@ class KeyListingTest {
 
         assertThat(count.tally().keys()).isEqualTo(7);
         assertThat(count.certain()).isFalse();
-        assertThat(count.shares().get("n2")).isEqualTo(new Share(keys, 7, false));
+        assertThat(count.shares().get("n2")).isEqualTo(new FolderLag(keys, 7, false));
     }
 
     @Test
@@ -138,8 +139,8 @@ class KeyListingTest {
                         true,
                         new CountContext(Set.of("n1", "n2", "n3"), Set.of(), 0));
 
-        assertThat(total.shares().get("n1").remark()).isEqualTo(remarkOfN1);
-        assertThat(total.shares().get("n3").remark()).isEqualTo(remarkOfN3);
+        assertThat(KeyShareCell.remark(total.shares().get("n1"))).isEqualTo(remarkOfN1);
+        assertThat(KeyShareCell.remark(total.shares().get("n3"))).isEqualTo(remarkOfN3);
         assertThat(total.shares().get("n3").differs()).isEqualTo(!remarkOfN3.isEmpty());
     }
 
@@ -158,7 +159,7 @@ class KeyListingTest {
 
         assertThat(listing.total().shares())
                 .isEqualTo(listing.rows().getFirst().count().shares())
-                .containsEntry("n3", new Share(1, 1, false));
+                .containsEntry("n3", new FolderLag(1, 1, false));
     }
 
     private static Map<String, Tally> tally(String figures, long cellHash) {
@@ -178,16 +179,16 @@ class KeyListingTest {
     }
 
     private static String shareOf(Tally ofN2, boolean behind) {
-        Share share = countWith(ofN2, behind).shares().get("n2");
-        return (share.hasBar() ? share.current() : "no bar") + ": " + share.remark();
+        FolderLag share = countWith(ofN2, behind).shares().get("n2");
+        return (share.hasBar() ? share.current() : "no bar") + ": " + KeyShareCell.remark(share);
     }
 
     @Test
     void onlyABarThatIsNotFullHasAPercentage() {
-        assertThat(new Share(999, 1_000, false).percent()).isEqualTo("99 %");
-        assertThat(new Share(100, 100, true, 70, 0, false, false).percent()).isEqualTo("30 %");
-        assertThat(new Share(100, 100, false).percent()).isEmpty();
-        assertThat(new Share(90, 100, true).percent()).isEmpty();
+        assertThat(new FolderLag(999, 1_000, false).percent()).isEqualTo("99 %");
+        assertThat(new FolderLag(100, 100, true, 70, 0, false, false).percent()).isEqualTo("30 %");
+        assertThat(new FolderLag(100, 100, false).percent()).isEmpty();
+        assertThat(new FolderLag(90, 100, true).percent()).isEmpty();
     }
 
     @Test
@@ -220,13 +221,13 @@ class KeyListingTest {
                 .isEqualTo(
                         Map.of(
                                 "n1",
-                                new Share(1, 1, true),
+                                new FolderLag(1, 1, true),
                                 "n2",
-                                new Share(1, 1, false),
+                                new FolderLag(1, 1, false),
                                 "n4",
-                                new Share(0, 0, false)));
+                                new FolderLag(0, 0, false)));
         assertThat(listing.rows().getLast().count().shares().get("n1"))
-                .isEqualTo(new Share(0, 1, false));
+                .isEqualTo(new FolderLag(0, 1, false));
         assertThatThrownBy(() -> KeyListing.nameOf("?")).hasMessageContaining("not valid");
     }
 

@@ -16,6 +16,8 @@ import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.cluster.SnapshotAssembler;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.dashboard.copies.SampleCopies;
+import dev.minidynamo.dashboard.keys.web.KeyShareCell;
+import dev.minidynamo.dashboard.lag.FolderLag;
 import dev.minidynamo.dashboard.live.ChartSeries;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.HintsAndDiskColumn;
@@ -129,8 +131,8 @@ final class SimDashboard {
         if (count.missed().containsKey(node)) {
             return count.missed().get(node).keys() + " missed";
         }
-        KeyCount.Share share = count.shares().get(node);
-        return share == null ? "" : share.pending() ? "under way" : share.remark();
+        FolderLag share = count.shares().get(node);
+        return share == null ? "" : share.pending() ? "under way" : KeyShareCell.remark(share);
     }
 
     private ClusterSnapshot sample() {

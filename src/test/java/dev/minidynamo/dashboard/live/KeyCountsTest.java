@@ -92,8 +92,8 @@ class KeyCountsTest {
         assertThat(KeyCopiesTable.of(all, null, 0).columns())
                 .extracting(HintsAndDiskColumn::share)
                 .containsExactly(
-                        new KeyShare("1,000", 100),
-                        new KeyShare("10", 1),
-                        new KeyShare("1,000", 100));
+                        new HintsAndDiskColumn.KeyBar("1,000", 100, false),
+                        new HintsAndDiskColumn.KeyBar("10", 1, false),
+                        new HintsAndDiskColumn.KeyBar("1,000", 100, false));
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 class HiddenKeysIT {
 
     @Test
-    void ballotsAndProposalsAppearOnlyUnderTheirOwnNames() throws IOException {
+    void ballotsAndProposalsAreNotCountedAsKeys() throws IOException {
         try (RealCluster cluster = RealCluster.hosted(3).startWithDashboard()) {
             cluster.awaitAllShownUp();
             cluster.ids().forEach(cluster::awaitAcquainted);
@@ -33,7 +33,9 @@ class HiddenKeysIT {
             assertThat(book(cluster, "Ann")).isEqualTo(204);
             assertThat(book(cluster, "Bob")).isEqualTo(412);
 
-            awaitPage(cluster, "/", "n1 keeps 3 hints for n3 (2 are ballots or proposals)");
+            awaitPage(cluster, "/", "n1 keeps 1 hint for n3.");
+            new PageHtml(cluster, "/").says("#nodes", "1 to receive");
+            new PageHtml(cluster, "/").says("#nodes", "keeps 1 for n3");
             theNodeHasOneKey(cluster);
             thePagesShowOneKey(cluster);
             assertThat(status(cluster)).contains("among the hints: 2.");
@@ -87,9 +89,8 @@ class HiddenKeysIT {
                     .doesNotContain("ballot of", "proposal of", "%FF", "more key", "about 3");
         }
         assertThat(awaitPage(cluster, "/hints?keeper=n1&target=n3", "Ann"))
-                .contains("ballot of", "proposal of")
                 .containsOnlyOnce("<a ")
-                .doesNotContain("expired", "deleted");
+                .doesNotContain("ballot", "proposal", "expired", "deleted");
     }
 
     private static void antiEntropyCountsOneKey(RealCluster cluster) {

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.keys.KeyCount;
+import dev.minidynamo.dashboard.lag.FolderLag;
 import dev.minidynamo.dashboard.live.NodeHead;
 
 import org.jspecify.annotations.Nullable;
@@ -41,10 +42,10 @@ public record KeyShareCell(
 
     private static KeyShareCell of(NodeHead node, KeyCount count, boolean folder) {
         // A node that has stopped since it counted may have missed any write.
-        KeyCount.Share share = node.stale() ? null : count.shares().get(node.id());
+        FolderLag share = node.stale() ? null : count.shares().get(node.id());
         int colour = node.place().colour();
         if (share == null) {
-            KeyCount.Missed missed = count.missed().get(node.id());
+            FolderLag.Missed missed = count.missed().get(node.id());
             return new KeyShareCell(
                     node.id(), colour, missed != null, false, uncounted(missed, folder));
         }
@@ -53,7 +54,7 @@ public record KeyShareCell(
         return new KeyShareCell(node.id(), colour, share.differs(), unowned, content);
     }
 
-    private static Content uncounted(KeyCount.@Nullable Missed missed, boolean folder) {
+    private static Content uncounted(FolderLag.@Nullable Missed missed, boolean folder) {
         if (missed == null) {
             return Content.sign(DisplayFormat.NONE, "not known");
         }
@@ -67,13 +68,13 @@ public record KeyShareCell(
                 DisplayFormat.number(missed.keys()) + " missed");
     }
 
-    private static Content ofFolder(KeyCount.Share share) {
+    private static Content ofFolder(FolderLag share) {
         Bar bar = share.hasBar() ? new Bar(share.current(), share.owned(), share.percent()) : null;
         String keys = DisplayFormat.number(share.keys() - share.oldKeys());
-        return new Content(keys, "", bar, share.remark());
+        return new Content(keys, "", bar, remark(share));
     }
 
-    private static Content ofKey(KeyCount.Share share) {
+    private static Content ofKey(FolderLag share) {
         if (share.pending()) {
             return Content.sign("…", "a write is under way");
         }
@@ -81,5 +82,26 @@ public record KeyShareCell(
             return Content.word(share.owned() == 0 ? "" : "missing");
         }
         return Content.word(share.old() ? "old" : "✓");
+    }
+
+    /** Says how the node differs from the others; empty if it does not. */
+    public static String remark(FolderLag lag) {
+        long lacking = lag.owned() - lag.current();
+        if (lacking > 0) {
+            return DisplayFormat.number(lacking)
+                    + (lag.oldKeys() == 0
+                            ? " missing"
+                            : lacking > lag.oldKeys() ? " to get" : " old");
+        }
+        if (lag.old()) {
+            return "some are old";
+        }
+        if (lag.disputed()) {
+            return "copies differ";
+        }
+        if (lag.foreign() > 0) {
+            return DisplayFormat.number(lag.foreign()) + " to move";
+        }
+        return lacking == 0 ? "" : DisplayFormat.number(-lacking) + " only here";
     }
 }

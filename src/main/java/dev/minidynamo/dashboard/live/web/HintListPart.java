@@ -6,7 +6,6 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.ValueLabel;
-import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -34,22 +33,13 @@ class HintListPart {
         }
     }
 
-    /**
-     * One line of the list of hints.
-     *
-     * @param role "ballot" or "proposal" if the hint is for that hidden key of {@code key};
-     *     otherwise null
-     */
-    public record ListedHint(
-            EncodedKey key, @Nullable String role, List<ValueLabel> values, long writtenMillis) {
+    /** One line of the list of hints. */
+    public record ListedHint(EncodedKey key, List<ValueLabel> values, long writtenMillis) {
 
         static ListedHint of(HintPage.Entry hint) {
             return new ListedHint(
-                    EncodedKey.of(HiddenKey.clientKeyOf(Key.of(hint.key()))),
-                    hint.role(),
-                    hint.role() == null
-                            ? ValueLabel.of(hint.cell())
-                            : List.of(new ValueLabel("internal", false)),
+                    EncodedKey.of(Key.of(hint.key())),
+                    ValueLabel.of(hint.cell()),
                     hint.cell().version().wallMillis());
         }
     }
@@ -106,6 +96,7 @@ class HintListPart {
             HintPage page = console.listHints(query.keeper(), query.target(), query.from());
             List<ListedHint> hints =
                     page.hints().stream()
+                            .filter(hint -> hint.role() == null)
                             .map(ListedHint::of)
                             .sorted(Comparator.comparingLong(ListedHint::writtenMillis).reversed())
                             .toList();

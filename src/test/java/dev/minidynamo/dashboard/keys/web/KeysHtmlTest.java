@@ -9,12 +9,12 @@ import dev.minidynamo.dashboard.AbstractDashboardTest;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.keys.KeyCount;
-import dev.minidynamo.dashboard.keys.KeyCount.Missed;
-import dev.minidynamo.dashboard.keys.KeyCount.Share;
 import dev.minidynamo.dashboard.keys.KeyListCache.Count;
 import dev.minidynamo.dashboard.keys.KeyListing;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.KeysException;
+import dev.minidynamo.dashboard.lag.FolderLag;
+import dev.minidynamo.dashboard.lag.FolderLag.Missed;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 /** What the list of the page Keys says of a count. */
 class KeysHtmlTest extends AbstractDashboardTest {
 
-    private static final Share WHOLE = new Share(2_000, 2_000, false, 0, 0, false, false);
-    private static final Share ONE = new Share(1, 1, false, 0, 0, false, false);
+    private static final FolderLag WHOLE = new FolderLag(2_000, 2_000, false, 0, 0, false, false);
+    private static final FolderLag ONE = new FolderLag(1, 1, false, 0, 0, false, false);
 
     private final long anHourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
 
@@ -64,20 +64,21 @@ class KeysHtmlTest extends AbstractDashboardTest {
                 html(query, counted(rows.length == 0 ? null : rows[0].count(), null, rows)));
     }
 
-    private KeyListing.Row row(String name, Map<String, Share> shares, Map<String, Missed> missed) {
+    private KeyListing.Row row(
+            String name, Map<String, FolderLag> shares, Map<String, Missed> missed) {
         boolean folder = name.endsWith("/");
         Tally tally = new Tally(folder ? 2_000 : 1, 2_048, 0, anHourAgo);
         KeyCount count = new KeyCount(tally, missed.isEmpty(), true, shares, missed);
         return new KeyListing.Row(KeysAddress.ofBytes(name), folder, "", name, count, 0, List.of());
     }
 
-    private KeyListing.Row folder(Share ofN2) {
+    private KeyListing.Row folder(FolderLag ofN2) {
         return row("user/", Map.of("n1", WHOLE, "n2", ofN2, "n3", WHOLE), Map.of());
     }
 
     @Test
     void aNodeThatIsBehindHasAShortBarAndSaysWhatItLacks() {
-        Document list = list("", folder(new Share(20, 2_000, false, 0, 0, false, false)));
+        Document list = list("", folder(new FolderLag(20, 2_000, false, 0, 0, false, false)));
 
         assertThat(list.select("#total").text()).isEqualTo("2,000 keys, 2.0 KiB");
         assertThat(list.select("#list-rows tr > *").eachText())
@@ -124,7 +125,7 @@ class KeysHtmlTest extends AbstractDashboardTest {
     })
     void theCellOfAKeySaysWhatItsNodeHas(
             int keys, int owned, boolean old, boolean pending, String text, boolean differs) {
-        Share share = new Share(keys, owned, old, 0, 0, false, pending);
+        FolderLag share = new FolderLag(keys, owned, old, 0, 0, false, pending);
 
         var cell =
                 list("", row("k", Map.of("n2", share), Map.of()))

@@ -1,8 +1,9 @@
-package dev.minidynamo.dashboard.cluster;
+package dev.minidynamo.dashboard.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-class CatchUpProgressTest {
+class LagEstimatorTest {
 
     /** n1 has 1,000 keys, and keeps the hints for n2. */
     @ParameterizedTest(name = "{0}")
@@ -56,8 +57,8 @@ class CatchUpProgressTest {
         Map<NodeId, NodeReport> reports = Map.of(new NodeId("n1"), n1, new NodeId("n2"), n2);
 
         assertThat(
-                        CatchUpProgress.of(new NodeId("n2"), reports, _ -> 0.5)
-                                .map(CatchUpProgress::text))
+                        LagEstimator.whileCatchingUp(new NodeId("n2"), reports, _ -> 0.5)
+                                .map(NodeLag::progress))
                 .isEqualTo(Optional.ofNullable(text));
     }
 }

@@ -1,4 +1,4 @@
-package dev.minidynamo.dashboard.cluster;
+package dev.minidynamo.dashboard.lag;
 
 import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
@@ -7,6 +7,8 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.ChartSeries;
 
@@ -34,8 +36,10 @@ class NodeLagTest {
 
     @Test
     void aNodeLacksNoMoreKeysThanThereAre() {
-        assertThat(lagOfN2(withoutN2(5, 3)).text()).isEqualTo("about 5");
-        assertThat(lagOfN2(withoutN2(100, 3)).text()).isEqualTo("about 6");
+        assertThat(lagOfN2(withoutN2(5, 3)))
+                .extracting(NodeLag::keys, NodeLag::accuracy)
+                .containsExactly(5L, NodeLag.Accuracy.ESTIMATE);
+        assertThat(lagOfN2(withoutN2(100, 3)).keys()).isEqualTo(6);
     }
 
     @Test
@@ -54,5 +58,24 @@ class NodeLagTest {
         assertThat(unknown.lackingUnknown()).contains("n2");
         assertThat(unknown.lacking()).containsEntry("n2", 0L);
         assertThat(new ChartSeries().add(withoutN2(5, 1)).lackingUnknown()).doesNotContain("n2");
+    }
+
+    @Test
+    void theBarAndTheNumberOfKeysAgreeBeforeAndAfterARestart() {
+        Map<String, Object> store = Map.of("keys", 10, "liveKeys", 10);
+        Map<String, Object> hint = Map.of("target", "n2", "count", 1, "oldestAgeMillis", 30_000);
+        Map<String, Object> keeper =
+                Map.of("store", store, "hints", Map.of("targets", List.of(hint)));
+        SampleCopies copies =
+                new SampleCopies()
+                        .copy("tea", "mint", 30_000, "n1", "n3")
+                        .hint("tea", "black", 60_000, "n1", "n2")
+                        .hint("tea", "mint", 30_000, "n3", "n2");
+        for (NodeCondition n2 : List.of(DOWN, UP)) {
+            ClusterSnapshot cluster = told(told(snapshot(UP, n2, UP), "n1", keeper), "n3", keeper);
+            NodeLag lag = lagOfN2(copies.in(told(cluster, "n2", Map.of("store", store))));
+            assertThat(lag.keys()).isOne();
+            assertThat(lag.percent()).isEqualTo(90);
+        }
     }
 }
