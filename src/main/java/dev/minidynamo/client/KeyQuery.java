@@ -39,6 +39,10 @@ public final class KeyQuery {
         return with("ttl", seconds);
     }
 
+    public KeyQuery expires(@Nullable String millis) {
+        return with("expires", millis);
+    }
+
     /** Restricts a list to the keys from {@code start} on, and before {@code end}, unless empty. */
     public KeyQuery between(byte[] start, byte[] end) {
         Map<String, String> changed = new LinkedHashMap<>(encoded);
@@ -91,7 +95,7 @@ public final class KeyQuery {
      */
     public String pathOf(KeyLine line) {
         long expiry = expiryOf(line);
-        KeyQuery query = expiry == Cell.NEVER ? this : with("expires", String.valueOf(expiry));
+        KeyQuery query = expiry == Cell.NEVER ? this : expires(String.valueOf(expiry));
         return "/kv?key=" + EncodedKey.encode(line.key()) + query.withoutComplete().text();
     }
 

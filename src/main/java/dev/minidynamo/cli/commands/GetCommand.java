@@ -103,6 +103,10 @@ public final class GetCommand extends AbstractKeyCommand {
                         .put("contentType", response.header("Content-Type"))
                         .put("consistency", response.header("Dynamo-Consistency"))
                         .put("replicas", response.header(KeyHeaders.REPLICAS));
+        String expires = response.header(KeyHeaders.EXPIRES);
+        if (expires != null) {
+            result.put("expiresAtMillis", Long.parseLong(expires));
+        }
         String context = response.header(KeyHeaders.CONTEXT);
         return (context == null ? result : result.put("context", context))
                 .put("valueBase64", response.http().bytes());

@@ -36,6 +36,14 @@ public final class PutCommand extends AbstractKeyCommand {
     private @Nullable String ttl;
 
     @Option(
+            names = "--expires",
+            paramLabel = "MILLIS",
+            description =
+                    "Instead of --ttl, the time at which the value expires, in milliseconds since"
+                        + " 1970. get --json prints it as expiresAtMillis.")
+    private @Nullable String expires;
+
+    @Option(
             names = "--content-type",
             paramLabel = "TYPE",
             defaultValue = "application/octet-stream",
@@ -73,7 +81,8 @@ public final class PutCommand extends AbstractKeyCommand {
     int run() {
         ConditionHeader condition = condition();
         KeyLine put = KeyLine.put(utf8(key), body(), contentType).replacing(context);
-        return reportWrite(send(put, KeyQuery.NONE.w(w).ttl(ttl), condition), "stored");
+        return reportWrite(
+                send(put, KeyQuery.NONE.w(w).ttl(ttl).expires(expires), condition), "stored");
     }
 
     private @Nullable ConditionHeader condition() {

@@ -87,6 +87,18 @@ class ConditionalCommandsTest extends CommandLineFixture {
     }
 
     @Test
+    void anExpiryCanBeReadAndKept() {
+        atNode("put seat ann --ttl=600");
+        long expiry = jsonOf("get seat", 0).path("expiresAtMillis").longValue();
+
+        assertThat(atNode("put seat bob --if-match=* --expires=" + expiry)).isZero();
+        assertThat(jsonOf("get seat", 0).path("expiresAtMillis").longValue()).isEqualTo(expiry);
+
+        atNode("put seat eve --if-match=*");
+        assertThat(jsonOf("get seat", 0).has("expiresAtMillis")).isFalse();
+    }
+
+    @Test
     void aStarMatchesAnyValueButNoMissingOne() {
         atNode("put seat ann");
 
@@ -109,6 +121,10 @@ class ConditionalCommandsTest extends CommandLineFixture {
                     delete --prefix=s --yes --if-match=* | --if-match applies to a single KEY
                     delete --all --yes --if-match= | --if-match applies to a single KEY
                     put seat bob --if-match=* --mode=sloppy | leave out mode=sloppy
+                    put seat bob --expires= | milliseconds since 1970
+                    put seat bob --expires=null | milliseconds since 1970
+                    put seat bob --expires=1 --if-match=* | milliseconds since 1970
+                    put seat bob --expires=1 --ttl=1 | exclude each other
                     put cart/a milk --if-absent | cannot have a condition
                     delete cart/a --if-match=* | cannot have a condition
                     """)
