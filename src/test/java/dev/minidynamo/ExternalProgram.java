@@ -50,6 +50,8 @@ public enum ExternalProgram {
     PYTHON("Python (apt install python3)", List.of("python3"), List.of()),
     NODE("Node.js (apt install nodejs)", List.of("node"), List.of()),
     CURL("curl (apt install curl)", List.of("curl"), List.of()),
+    BASH("Bash (apt install bash)", List.of("bash"), List.of()),
+    JQ("jq (apt install jq)", List.of("jq"), List.of()),
     GIT("Git (apt install git)", List.of("git"), List.of()),
     STRACE("strace (apt install strace)", List.of("strace"), List.of()),
     REDIS("Redis (apt install redis-server)", List.of("redis-server"), List.of()),

@@ -13,6 +13,8 @@ import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
@@ -20,6 +22,7 @@ import dev.minidynamo.system.support.RealProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -172,6 +176,44 @@ class ExamplesIT {
             console.log("conditions hold"); // prints: conditions hold
             """;
 
+    /** Loses a login and a logout, lets that login arrive late, and logs out during a renewal. */
+    private static final String DISTURBED_SESSIONS =
+            """
+            Session bob = new Session("bob");
+            List<URI> writes = new ArrayList<>();
+            Queue<Callable<?>> beforeWrites = new ArrayDeque<>();
+            Sessions disturbed = new Sessions(sessions.store().mutate().requestInterceptor((request, body, next) -> {
+                if (!request.getMethod().matches("GET")) {
+                    writes.add(request.getURI());
+                    try {
+                        if (!beforeWrites.isEmpty()) beforeWrites.remove().call();
+                    } catch (Exception e) {
+                        throw new IOException(e);
+                    }
+                }
+                return next.execute(request, body);
+            }).build());
+            Callable<?> loss = () -> { throw new IOException(); };
+            beforeWrites.add(loss);
+            UUID late = disturbed.logIn(bob);
+            beforeWrites.add(loss);
+            disturbed.logOut(late);
+            sessions.send(sessions.store().put().uri(writes.getFirst()).header("If-None-Match", "*").body(bob));
+            System.out.println("late " + sessions.find(late)); // prints: late Optional.empty
+
+            UUID old = sessions.logIn(bob);
+            Runnable age = () -> sessions.store().put().uri(Sessions.SESSION + "&ttl=300&timeout=30000", old)
+                    .header("If-Match", "*").contentType(MediaType.APPLICATION_JSON).body(bob).retrieve().toBodilessEntity();
+            age.run();
+            writes.clear();
+            for (int i = 0; i < 3; i++) disturbed.find(old).orElseThrow();
+            System.out.println("renewals " + writes.size()); // prints: renewals 1
+            age.run();
+            beforeWrites.add(() -> { sessions.logOut(old); return null; });
+            disturbed.find(old).orElseThrow();
+            System.out.println("renewed " + sessions.find(old)); // prints: renewed Optional.empty
+            """;
+
     private static HttpServer shop;
     private static RealCluster cluster;
 
@@ -239,7 +281,7 @@ class ExamplesIT {
         assertThat(requests).isGreaterThan(10);
     }
 
-    @Test
+    @RepeatedTest(2)
     void theCurlCommandsOfTheCookbookPrintWhatItSays() throws Exception {
         ExternalProgram.SHELL.require();
         ExternalProgram.CURL.require();
@@ -253,6 +295,7 @@ class ExamplesIT {
             blocks++;
             String script =
                     block.group(1)
+                            .replace("# 412 if", "|| true # 412 if")
                             .replace("http://localhost:9001", cluster.url("n1"))
                             .replace("http://localhost:9002", cluster.url("n2"));
             // A command whose output is checked may show an error.
@@ -282,15 +325,72 @@ class ExamplesIT {
         assertThat(blocks).isPositive();
     }
 
+    /** A read that has failed leaves its variable empty, and curl would leave the header out. */
+    @Test
+    void theCookbookSendsNoRequestWhoseHeaderHasAnEmptyVariable() throws Exception {
+        String shell = ExternalProgram.SHELL.require().toString();
+        assertThat(Files.readAllLines(Path.of("docs/api.md")))
+                .filteredOn(line -> line.matches("curl .*-H \"[^\"]*\\$.*"))
+                .isNotEmpty()
+                .allSatisfy(line -> {
+                    String script = "curl() { echo SENT; }; (" + line + "\n) || true";
+                    assertThat(run(List.of(shell, "-c", script), Map.of("etag", "", "context", "")))
+                            .doesNotContain("SENT");
+                    assertThat(
+                                    run(
+                                            List.of(shell, "-c", script),
+                                            Map.of("etag", "x", "context", "x")))
+                            .contains("SENT");
+                });
+    }
+
+    @Test
+    void theScriptForTheCommandLineCountsAndKeepsTypeAndExpiry() throws Exception {
+        HttpResponse<String> first = countVisit();
+        assertThat(first.body()).isEqualTo("1");
+        assertThat(first.headers().firstValue("Dynamo-Expires")).isPresent();
+
+        cluster.send(
+                "PUT",
+                first.uri().toString(),
+                "41",
+                "If-Match",
+                "*",
+                "Content-Type",
+                "text/x-count; unit=visits");
+        HttpResponse<String> second = countVisit();
+        assertThat(second.body()).isEqualTo("42");
+        assertThat(second.headers().firstValue("Content-Type"))
+                .hasValue("text/x-count; unit=visits");
+        assertThat(second.headers().firstValue("Dynamo-Expires")).isEmpty();
+    }
+
+    private static HttpResponse<String> countVisit() throws Exception {
+        ExternalProgram.SHELL.require();
+        ExternalProgram.JQ.require();
+        List<String> program = new ArrayList<>(List.of(RealProcess.java()));
+        program.addAll(ClusterPlan.JVM_FLAGS);
+        program.addAll(RealProcess.unpacked());
+        String script =
+                ManualCommands.block("bash counter")
+                        .replace(
+                                "java -jar target/mini-dynamo.jar",
+                                "'" + String.join("' '", program) + "'");
+        run(
+                List.of(ExternalProgram.BASH.require().toString(), "-c", script),
+                Map.of("MINI_DYNAMO_URL", cluster.url("n2")));
+        return cluster.send("GET", cluster.url("n2") + "/kv/visits?mode=strict&timeout=9000", null);
+    }
+
     @Test
     void theRecipeForSessionsPrintsWhatItSays(@TempDir Path folder) throws Exception {
         String source =
                 """
                 import org.springframework.http.MediaType;
                 import org.springframework.web.client.*;
-                void main() { %s }
+                void main() throws Exception { %s }
                 """
-                        .formatted(recipes("java"));
+                        .formatted(recipes("java") + DISTURBED_SESSIONS);
         Path file = Files.writeString(folder.resolve("Sessions.java"), source);
         String libraries = RealProcess.restClientLibraries();
         printsWhatItSays(
@@ -303,10 +403,10 @@ class ExamplesIT {
     }
 
     @Test
-    void theRecipesInJavaScriptPrintWhatTheySay(@TempDir Path folder) throws Exception {
+    void theRecipesInJavaScriptPrintWhatTheySayInTwoRuns(@TempDir Path folder) throws Exception {
         String source =
                 PATIENT_RECIPES
-                        + recipes("js")
+                        + "{%1$s}%1$s".formatted(recipes("js"))
                         + PARALLEL_RECIPES
                         + CONTENDED_CONDITIONS
                         + LONG_CHAT;

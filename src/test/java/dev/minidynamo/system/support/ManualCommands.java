@@ -24,6 +24,7 @@ public final class ManualCommands {
                                 Files.readString(Path.of("docs/operating.md"))
                                         + Files.readString(Path.of("docs/emergencies.md"))
                                         + Files.readString(Path.of("docs/applications.md"))
+                                        + Files.readString(Path.of("docs/cli.md"))
                                         + Files.readString(Path.of("deploy/README.md")));
         assertThat(block.find()).as(mark).isTrue();
         return block.group(1);
