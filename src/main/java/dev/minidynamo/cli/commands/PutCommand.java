@@ -40,7 +40,7 @@ public final class PutCommand extends AbstractKeyCommand {
             paramLabel = "MILLIS",
             description =
                     "Instead of --ttl, the time at which the value expires, in milliseconds since"
-                        + " 1970. get --json prints it as expiresAtMillis.")
+                            + " 1970. get --json prints it as expiresAtMillis.")
     private @Nullable String expires;
 
     @Option(

@@ -70,7 +70,8 @@ class UpgradeIT {
     @Test
     @Tag("thorough")
     void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
-        ClusterPlan plan = RealCluster.of(3).withoutSiblings().jar(ReleasedJar.FIRST.get());
+        ClusterPlan plan =
+                RealCluster.of(3).withoutSiblings().jar(ReleasedJar.BEFORE_SIBLINGS.get());
         try (RealCluster cluster = plan.flags("--mode=strict").start()) {
             KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
             Set<String> failed = new ConcurrentSkipListSet<>();
@@ -99,7 +100,8 @@ class UpgradeIT {
     @Test
     @Tag("thorough")
     void cartsHintsAndAChangedRingOutliveAnUpgrade() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.SECOND.get()).start()) {
+        try (RealCluster cluster =
+                RealCluster.of(3).jar(ReleasedJar.V1_0_0_AT_594DC67.get()).start()) {
             cluster.join("n4");
             cluster.put("n1", "cart/ann", "milk");
             cluster.put("n2", "cart/ann", "bread");
@@ -127,7 +129,7 @@ class UpgradeIT {
     }
 
     static Stream<ReleasedJar> earlierReleases() {
-        return EnumSet.range(ReleasedJar.THIRD, ReleasedJar.LAST).stream()
+        return EnumSet.range(ReleasedJar.V1_0_0_AT_BA463CC9, ReleasedJar.LAST).stream()
                 .filter(release -> release != ReleasedJar.LAST);
     }
 
@@ -142,7 +144,8 @@ class UpgradeIT {
     @Tag("thorough")
     void thePageKeysListsTheKeysOfOlderNodesAndHasFoldersOnceEnoughAreUpgraded() throws Exception {
         String address = "127.0.0.1:" + RealFolder.freePorts(1).getFirst();
-        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.EIGHTH.get()).start()) {
+        try (RealCluster cluster =
+                RealCluster.of(3).jar(ReleasedJar.BEFORE_BATCHES.get()).start()) {
             write(cluster, "n1", "user/a?w=3", "1");
             write(cluster, "n1", "user/b?w=3", "2");
             RealProcess console =
@@ -185,8 +188,9 @@ class UpgradeIT {
 
     @Test
     @Tag("thorough")
-    void longContextsOfTheFifthReleaseAndShortNewOnesWorkOnBothVersions() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
+    void longContextsOfAnOldReleaseAndShortNewOnesWorkOnBothVersions() throws Exception {
+        try (RealCluster cluster =
+                RealCluster.of(3).jar(ReleasedJar.BEFORE_COMPACT_CONTEXTS.get()).start()) {
             for (String node : cluster.ids()) {
                 for (int i = 0; i < UNREAD_WRITES; i++) {
                     write(cluster, node, "cart/ann?w=3", node + " " + i);
@@ -208,7 +212,8 @@ class UpgradeIT {
     @Test
     @Tag("thorough")
     void contextsAreCompactAndTheHorizonIsSetOnlyWhenAllMembersAreUpgraded() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
+        try (RealCluster cluster =
+                RealCluster.of(3).jar(ReleasedJar.BEFORE_COMPACT_CONTEXTS.get()).start()) {
             String longName = "dynamo-with-a-long-name-0";
             cluster.join(longName);
             for (int i = 0; i < SiblingLimits.DEFAULT.maxValues(); i++) {
@@ -248,8 +253,8 @@ class UpgradeIT {
     /** n1 is new. The two others read its horizon in messages, and then n2 in its own folder. */
     @Test
     @Tag("thorough")
-    void nodesOfTheEighthReleaseAcceptTheHorizonOfABackupAndValuesSetAside() throws Exception {
-        Path released = ReleasedJar.EIGHTH.get();
+    void nodesFromBeforeBatchesAcceptTheHorizonOfABackupAndValuesSetAside() throws Exception {
+        Path released = ReleasedJar.BEFORE_BATCHES.get();
         try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
             write(cluster, "n2", "plain?w=3", "before");
             FolderCommands.backUp(cluster);
@@ -310,7 +315,15 @@ class UpgradeIT {
      * {@code target/released}.
      */
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND", "FIFTH", "SIXTH", "SEVENTH", "NINTH"})
+    @EnumSource(
+            names = {
+                "BEFORE_SIBLINGS",
+                "V1_0_0_AT_594DC67",
+                "BEFORE_COMPACT_CONTEXTS",
+                "BEFORE_PURGE_HORIZON",
+                "V1_0_0_AT_219A0981",
+                "BEFORE_DEADLINES"
+            })
     void theSavedFoldersOfEachFormatOpenWhole(ReleasedJar release) {
         try (RealCluster cluster = planFor(release).data(release::restoreFolder).start()) {
             cluster.await(
@@ -323,7 +336,7 @@ class UpgradeIT {
                 assertThat(cluster.get(node, "deleted")).isNull();
                 assertThat(cart(cluster, node))
                         .contains(
-                                release == ReleasedJar.FIRST
+                                release == ReleasedJar.BEFORE_SIBLINGS
                                         ? List.of("bread")
                                         : List.of("milk", "bread"));
                 // A node that has dropped its log could get the same keys from the others.
@@ -337,7 +350,7 @@ class UpgradeIT {
     }
 
     private static ClusterPlan planFor(ReleasedJar release) {
-        return release == ReleasedJar.FIRST
+        return release == ReleasedJar.BEFORE_SIBLINGS
                 ? RealCluster.hosted(3).withoutSiblings()
                 : RealCluster.hosted(3);
     }
@@ -398,8 +411,15 @@ class UpgradeIT {
             write(cluster, "n3", "plain", "exported");
             String beforeTheUpgrade = context(cluster, "n1");
             String export = command(cluster, released, "export", "--url=" + cluster.url("n1"));
+            ContendedCounter counter = new ContendedCounter(cluster);
+            if (release.hasConditions()) {
+                counter.incrementAtAllNodes();
+            }
 
             cluster.upgrade("n1");
+            if (release.hasConditions()) {
+                counter.incrementAtAllNodes();
+            }
             write(cluster, "n1", "cart/ann", "cake", CONTEXT, beforeTheUpgrade);
             assertThat(cart(cluster, "n2")).isEqualTo("cake");
             eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
@@ -413,7 +433,9 @@ class UpgradeIT {
 
             cluster.upgrade("n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n3", "n2");
-            if (release.compareTo(ReleasedJar.THIRTEENTH) <= 0) {
+            if (release.hasConditions()) {
+                counter.incrementAtAllNodes();
+            } else {
                 conditionsAreRefusedBecauseOfN3(cluster);
             }
             assertThat(listRange(cluster, "reverse=true"))
@@ -424,6 +446,7 @@ class UpgradeIT {
             assertThat(cart(cluster, "n3")).isEqualTo("merged by n2");
             assertThat(cluster.get("n3", "plain")).isEqualTo("through n3");
             conditionsWorkAtEveryNode(cluster);
+            counter.incrementAtAllNodes();
 
             Path file = Files.writeString(cluster.folder().resolve("export.jsonl"), export);
             command(cluster, RealProcess.jar(), "import", "--url=" + cluster.url("n1"), "" + file);
@@ -502,7 +525,7 @@ class UpgradeIT {
                 .containsSubsequence("n1/150", "n1/151", "n1/152", "\"cursor\":null")
                 .doesNotContain("n1/149", "n1/153");
         assertThat(listRange(cluster, "complete=true")).contains("n1/152", "\"unheard\":[]");
-        if (release.compareTo(ReleasedJar.TWELFTH) >= 0) {
+        if (release.hasRanges()) {
             assertThat(listRange(cluster, "reverse=true&r=3"))
                     .containsSubsequence("n1/152", "n1/151", "n1/150");
             return;
@@ -513,7 +536,7 @@ class UpgradeIT {
         assertThat(reverse.body()).contains("n2 and n3 must be upgraded");
     }
 
-    /** Releases before the thirteenth refuse {@code wait}, so the command polls them. */
+    /** Releases without long polling refuse {@code wait}, so the command polls them. */
     private static void anOlderNodeIsWatched(RealCluster cluster) {
         RealProcess watch =
                 RealProcess.startFast(

@@ -68,7 +68,7 @@ class VariablesIT {
             throws IOException, InterruptedException {
         try (RealCluster cluster =
                 RealCluster.of(2)
-                        .jar(ReleasedJar.SEVENTH.get())
+                        .jar(ReleasedJar.V1_0_0_AT_219A0981.get())
                         .environment("DYNAMO_CLUSTER", "")
                         .start()) {
             assertThat(cluster.put("n1", "hello", "world")).isEqualTo(204);

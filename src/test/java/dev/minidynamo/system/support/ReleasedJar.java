@@ -13,39 +13,37 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/** The jar of a released version, built once from the history of this repository. */
+/**
+ * The jar of a released version, built once from the history of this repository. The oldest comes
+ * first. A release is named after what it was the last to lack, or else by version and commit.
+ */
 public enum ReleasedJar {
-    /** Without siblings, and with the ring of its {@code nodes.json} alone. */
-    FIRST("2a4f5c6", "target/quick", "-Pquick"),
-    /** With both. */
-    SECOND("594dc67", "target", "-Dexec.skip=true"),
-    /** In this and the next version, an owner of a cart assigns the version of each write. */
-    THIRD("ba463cc9", "target", "-Dexec.skip=true"),
-    FOURTH("269a168b", "target", "-Dexec.skip=true"),
+    /** It also has only the ring of its {@code nodes.json}. */
+    BEFORE_SIBLINGS("2a4f5c6", "target/quick", "-Pquick"),
+    /** The first with siblings and with a ring that can change. */
+    V1_0_0_AT_594DC67("594dc67"),
+    V1_0_0_AT_BA463CC9("ba463cc9"),
+    /** An owner of a cart assigns the version of each write. */
+    BEFORE_COORDINATOR_DOTS("269a168b"),
     /** A context has all entries of the version vector, however many there are. */
-    FIFTH("f78f614b", "target", "-Dexec.skip=true"),
-    /** With compact contexts, and without the purge horizon. */
-    SIXTH("5574bf33", "target", "-Dexec.skip=true"),
-    /** With the purge horizon; a node believes every removal that a member reports. */
-    SEVENTH("219a0981", "target", "-Dexec.skip=true"),
-    /** The last one without batches, and the last that calls itself 1.0.0. */
-    EIGHTH("ecb96cbb", "target", "-Dexec.skip=true"),
-
-    /** With batches and values that are set aside, and without deadlines. */
-    NINTH("b40ac37f", "target", "-Dexec.skip=true"),
-    /** With deadlines. */
-    TENTH("a8731376", "target", "-Dexec.skip=true"),
-    /** With early removals; the last one that cannot list in reverse. */
-    ELEVENTH("9f0f97fb", "target", "-Dexec.skip=true"),
-
-    /** With ranges of keys; the last one without complete lists. */
-    TWELFTH("22ec3ac8", "target", "-Dexec.skip=true"),
-
-    /** With complete lists and long polling. */
-    THIRTEENTH("4f0ecfd5", "target", "-Dexec.skip=true");
+    BEFORE_COMPACT_CONTEXTS("f78f614b"),
+    BEFORE_PURGE_HORIZON("5574bf33"),
+    /** A node believes every removal that a member reports. */
+    V1_0_0_AT_219A0981("219a0981"),
+    /** It also sets no values aside. */
+    BEFORE_BATCHES("ecb96cbb"),
+    BEFORE_DEADLINES("b40ac37f"),
+    BEFORE_EARLY_REMOVALS("a8731376"),
+    /** It also cannot list in reverse. */
+    BEFORE_RANGES("9f0f97fb"),
+    /** It also has no complete lists. */
+    BEFORE_LONG_POLLING("22ec3ac8"),
+    BEFORE_CONDITIONS("4f0ecfd5"),
+    /** Conditional writers ask no other node for their turn. */
+    BEFORE_TURNS("516244f4");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = THIRTEENTH;
+    public static final ReleasedJar LAST = BEFORE_TURNS;
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
@@ -60,10 +58,22 @@ public enum ReleasedJar {
     private final String built;
     private final String option;
 
+    ReleasedJar(String commit) {
+        this(commit, "target", "-Dexec.skip=true");
+    }
+
     ReleasedJar(String commit, String built, String option) {
         this.commit = commit;
         this.built = built;
         this.option = option;
+    }
+
+    public boolean hasRanges() {
+        return compareTo(BEFORE_RANGES) > 0;
+    }
+
+    public boolean hasConditions() {
+        return compareTo(BEFORE_CONDITIONS) > 0;
     }
 
     /** Builds the jar unless it is there; takes about a minute. */
