@@ -244,7 +244,7 @@ public class NodeConfiguration {
                 node.gossip()::sloppyConfig,
                 node::contextCodec,
                 node.failureDetector()::recentClusterMillis,
-                node.gossip().addresses()::isBypassed);
+                node.gossip().addresses()::bypassProblem);
     }
 
     @Bean

@@ -26,6 +26,9 @@ import java.util.function.UnaryOperator;
 /**
  * The transport for all parts of a node. Requests to this node itself go to its handler, on the
  * event loop. All other requests go to the network, and the failure detector learns their outcomes.
+ *
+ * <p>A process that has been replaced sends only heartbeats and rings. It thus coordinates nothing,
+ * whether for a client or in the background, and never counts its own outdated copies.
  */
 public final class LocalOrRemoteTransport implements Transport {
 
@@ -40,6 +43,11 @@ public final class LocalOrRemoteTransport implements Transport {
     private static final Reply OTHER_HISTORY =
             new Reply.Refused(
                     Reason.NOT_SYNCHRONISED, "the two data folders may have different histories");
+
+    private static final Reply BYPASSED =
+            new Reply.Refused(
+                    Reason.NOT_SYNCHRONISED,
+                    "the other members look for this node at another address");
 
     private final NodeId self;
     private final Clock clock;
@@ -159,7 +167,9 @@ public final class LocalOrRemoteTransport implements Transport {
             Consumer<Reply> onReply) {
         Call call = new Call(to, request, priority, timeoutMillis, onReply);
         countRead(request, 1);
-        if (to.equals(self)) {
+        if (parts.gossip.addresses().isBypassed() && !request.isGossip()) {
+            scheduler.execute(() -> call.answer(BYPASSED));
+        } else if (to.equals(self)) {
             scheduler.execute(() -> handleLocally(call));
         } else if (isRefused(to, request)) {
             scheduler.execute(() -> call.answer(OTHER_HISTORY));

@@ -94,6 +94,7 @@ public final class NodeProblemMonitor {
         failures = new LinkedHashMap<>();
         checkStorage(storage);
         checkRing();
+        checkReleases();
         checkCatchUp(repair);
         checkPeers(hints);
         checkHintLimits(hints);
@@ -176,11 +177,41 @@ public final class NodeProblemMonitor {
         }
     }
 
+    /** An older release expects hidden keys on other owners, so anti-entropy with it never ends. */
+    private void checkReleases() {
+        List<NodeId> older =
+                ring.peersOf(self).stream().filter(store.conditionSupporters()::isOlder).toList();
+        if (!older.isEmpty() && store.cells().hiddenEntries() > 0) {
+            add(
+                    NodeProblem.OLD_RELEASE,
+                    SHORT_MILLIS,
+                    "This cluster uses conditional writes, so upgrade "
+                            + namesOf(older)
+                            + " to version 1.3.0 or later. Until then, conditional writes fail, and"
+                            + " anti-entropy copies the same keys again and again.");
+        }
+    }
+
+    private static String namesOf(List<NodeId> nodes) {
+        return String.join(", ", nodes.stream().map(NodeId::value).toList());
+    }
+
     private void checkCatchUp(AntiEntropyStatus repair) {
         if (!ring.contains(self)) {
             return;
         }
-        if (!repair.synchronised() || repair.partitionsToSynchronise() > 0) {
+        if (!catchUp.awaitedToSwitch().isEmpty()) {
+            add(
+                    NodeProblem.REPLACEMENT,
+                    SHORT_MILLIS,
+                    "The process at "
+                            + ring.members().config().member(self).address()
+                            + " cannot catch up while these members use another address for "
+                            + self
+                            + ": "
+                            + namesOf(catchUp.awaitedToSwitch())
+                            + ".");
+        } else if (!repair.synchronised() || repair.partitionsToSynchronise() > 0) {
             add(
                     "catching up",
                     LONG_MILLIS,

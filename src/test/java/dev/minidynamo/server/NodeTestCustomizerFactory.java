@@ -66,6 +66,6 @@ class NodeTestCustomizerFactory implements ContextCustomizerFactory {
                                 () -> config,
                                 () -> ContextCodec.DEFAULT,
                                 System::currentTimeMillis,
-                                () -> false));
+                                () -> ""));
     }
 }

@@ -213,7 +213,7 @@ public final class TestNode implements AutoCloseable {
                                                     () ->
                                                             System.currentTimeMillis()
                                                                     + clusterAheadMillis,
-                                                    () -> false));
+                                                    () -> ""));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
                             c.registerBean(BatchHeaderExchange.class, () -> identity);

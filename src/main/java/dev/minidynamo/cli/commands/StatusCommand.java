@@ -99,6 +99,8 @@ public final class StatusCommand extends AbstractRingCommand {
         printTable(rows);
         explainHiddenHints(reports.values());
         processesToStop(reports.values()).forEach(this::warnInResult);
+        problems(reports.values(), NodeProblem.REPLACEMENT).forEach(this::warnInResult);
+        problems(reports.values(), NodeProblem.OLD_RELEASE).forEach(this::warnInResult);
         if (difference != null) {
             warnInResult("The versions differ: " + difference + ".");
         }
@@ -201,14 +203,18 @@ public final class StatusCommand extends AbstractRingCommand {
         }
     }
 
+    private static List<String> problems(Collection<NodeReport> reports, String subject) {
+        return reports.stream()
+                .flatMap(report -> report.problems().stream())
+                .filter(problem -> problem.subject().equals(subject))
+                .map(NodeProblem::text)
+                .distinct()
+                .toList();
+    }
+
     /** Says which process to stop if two run as one member. A replaced machine knows best. */
     private List<String> processesToStop(Collection<NodeReport> reports) {
-        List<String> ofReplaced =
-                reports.stream()
-                        .flatMap(report -> report.problems().stream())
-                        .filter(problem -> problem.subject().equals(NodeProblem.ADDRESS))
-                        .map(NodeProblem::text)
-                        .toList();
+        List<String> ofReplaced = problems(reports, NodeProblem.ADDRESS);
         if (!ofReplaced.isEmpty()) {
             return ofReplaced;
         }

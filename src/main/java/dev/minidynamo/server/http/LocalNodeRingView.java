@@ -8,7 +8,6 @@ import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -21,7 +20,7 @@ public final class LocalNodeRingView {
     private final Supplier<ClusterConfig> sloppyConfig;
     private final Supplier<ContextCodec> contextCodec;
     private final LongSupplier clusterMillis;
-    private final BooleanSupplier bypassed;
+    private final Supplier<String> bypassProblem;
 
     /**
      * @param mismatchedPeers the peers that refuse this node's requests, because their ring has
@@ -30,8 +29,8 @@ public final class LocalNodeRingView {
      *     the ring does
      * @param contextCodec the codec for contexts that every member can read
      * @param clusterMillis the majority's time
-     * @param bypassed whether the other members send their requests for this node to another
-     *     address
+     * @param bypassProblem empty unless the other members send their requests for this node to
+     *     another address
      */
     public LocalNodeRingView(
             NodeId self,
@@ -40,14 +39,14 @@ public final class LocalNodeRingView {
             Supplier<ClusterConfig> sloppyConfig,
             Supplier<ContextCodec> contextCodec,
             LongSupplier clusterMillis,
-            BooleanSupplier bypassed) {
+            Supplier<String> bypassProblem) {
         this.self = self;
         this.ring = ring;
         this.mismatchedPeers = mismatchedPeers;
         this.sloppyConfig = sloppyConfig;
         this.contextCodec = contextCodec;
         this.clusterMillis = clusterMillis;
-        this.bypassed = bypassed;
+        this.bypassProblem = bypassProblem;
     }
 
     public NodeId self() {
@@ -86,17 +85,42 @@ public final class LocalNodeRingView {
         return self.equals(ring.members().leaving());
     }
 
-    /**
-     * Whether the cluster has accepted this node as a member. If not, the node serves no keys. A
-     * machine that was replaced at another address is not accepted. As long as only {@code
-     * nodes.json} defines the members, this node also counts as not accepted if at least half of
-     * them refuse its requests, because their {@code nodes.json} differs.
-     */
+    /** Whether the cluster has accepted this process as a member. If not, it serves no keys. */
     public boolean isAccepted() {
+        return refusal().isEmpty();
+    }
+
+    /**
+     * Returns the operator's advice if the members use another address for this node; else empty.
+     */
+    public String bypassProblem() {
+        return bypassProblem.get();
+    }
+
+    /**
+     * Returns why this process serves no keys and what to do, or an empty text if it serves them.
+     * As long as only {@code nodes.json} defines the members, the node serves none if at least half
+     * of them refuse its requests. This also happens briefly if it has lost the ring with its disk.
+     */
+    public String refusal() {
         Membership members = ring.members();
-        return members.contains(self)
-                && !bypassed.getAsBoolean()
-                && (members.epoch() >= 0
-                        || mismatchedPeers.get().size() * 2 < members.config().nodes().size());
+        boolean hasAgreedRing = members.epoch() >= 0;
+        if (!members.contains(self)) {
+            return self
+                    + " is not a member of the ring, so it serves no keys; send the request to a"
+                    + " member, or "
+                    + (hasAgreedRing
+                            ? "add this node with \"mini-dynamo nodes add\""
+                            : "wait until this node has learned the current ring");
+        }
+        String bypassed = bypassProblem();
+        if (bypassed.isEmpty()
+                && !hasAgreedRing
+                && mismatchedPeers.get().size() * 2 >= members.config().nodes().size()) {
+            return self
+                    + " has another ring than the other members, so it serves no keys; wait until"
+                    + " it has learned their ring, and compare the nodes.json files if it does not";
+        }
+        return bypassed;
     }
 }

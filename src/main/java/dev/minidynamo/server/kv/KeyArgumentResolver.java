@@ -45,12 +45,9 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
         if (raw && !KeyController.isBatch(request.method(), request.path(), request.query())) {
             return request;
         }
-        if (!ringView.isAccepted()) {
-            throw ProblemException.rejected(
-                    ringView.self()
-                            + " is not a member of the ring, so it serves no keys; send the request"
-                            + " to a member, or add this node with \"mini-dynamo nodes add\"",
-                    ringView.config().w());
+        String refusal = ringView.refusal();
+        if (!refusal.isEmpty()) {
+            throw ProblemException.rejected(refusal, ringView.config().w());
         }
         if (raw) {
             return request;

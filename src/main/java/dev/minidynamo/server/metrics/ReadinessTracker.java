@@ -48,7 +48,8 @@ final class ReadinessTracker implements HealthIndicator {
             return notReady("The node is stopping.");
         }
         if (!sample.accepted()) {
-            return notReady("The node is no member of the ring.");
+            String bypassed = ringView.bypassProblem();
+            return notReady(bypassed.isEmpty() ? "The node is no member of the ring." : bypassed);
         }
         if (ringView.isLeaving()) {
             return notReady("The node is leaving the ring.");

@@ -182,7 +182,7 @@ public final class ReplicationController {
                 finish(refusal);
                 return;
             }
-            headerExchange.observe(batch.header(), process);
+            RequestHandler handler = headerExchange.admit(batch, process, requestHandler);
             long waitedMillis =
                     TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - arrivedNanos);
             for (int i = 0; i < replies.size(); i++) {
@@ -190,7 +190,7 @@ public final class ReplicationController {
                 if (waitedMillis > item.timeoutMillis()) {
                     countDown();
                 } else {
-                    handle(i, item.request());
+                    handle(handler, i, item.request());
                 }
             }
             if (missing > 1) {
@@ -199,10 +199,10 @@ public final class ReplicationController {
             countDown();
         }
 
-        private void handle(int index, Request request) {
+        private void handle(RequestHandler handler, int index, Request request) {
             NodeId sender = batch.header().sender();
             if (!loop.attempt(
-                    () -> requestHandler.handle(sender, request, reply -> replied(index, reply)))) {
+                    () -> handler.handle(sender, request, reply -> replied(index, reply)))) {
                 replied(index, BUG);
             }
         }

@@ -11,6 +11,8 @@ import dev.minidynamo.store.storage.state.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /**
  * Drives the states of the node and of its partitions. It collects the events that change them, and
  * starts the work that they call for. {@link #proceed} has the steps.
@@ -61,6 +63,13 @@ final class CatchUpLoop {
     /** Whether this node started empty or from a backup, so it may have forgotten rings. */
     private boolean mayHaveLostRings;
 
+    /** The part that knows the routes is created later, and sets them before the loop starts. */
+    @SuppressWarnings("NullAway.Init")
+    private PeerRoutes routes;
+
+    /** The members that have to switch to this process before it compares anything. */
+    private List<NodeId> awaitedToSwitch = List.of();
+
     CatchUpLoop(
             NodeContext nodeContext,
             WalStore store,
@@ -87,6 +96,14 @@ final class CatchUpLoop {
         if (node.state().mustCompareAll()) {
             markAllLost();
         }
+    }
+
+    void watch(PeerRoutes peerRoutes) {
+        routes = peerRoutes;
+    }
+
+    List<NodeId> awaitedToSwitch() {
+        return awaitedToSwitch;
     }
 
     void start() {
@@ -117,7 +134,10 @@ final class CatchUpLoop {
 
         // The work begins once the node knows what it lacks, and would know it after a crash too.
         findLosses();
-        if (node.state().isAskingPeers() || !partitions.areLossesSaved()) {
+        checkRoutes();
+        if (node.state().isAskingPeers()
+                || !partitions.areLossesSaved()
+                || !awaitedToSwitch.isEmpty()) {
             return;
         }
 
@@ -191,6 +211,22 @@ final class CatchUpLoop {
         }
     }
 
+    /**
+     * Keeps a new machine from catching up while a member may still use the old one (P5).
+     *
+     * <p>Example: n1 uses the old n2, and n3 uses the new one. If both machines counted, n1 and n3
+     * would have quorums without a common node. What the new n2 has compared so far proves nothing
+     * either, because n1 and the old n2 can have stored more writes since.
+     */
+    private void checkRoutes() {
+        boolean wasWaiting = !awaitedToSwitch.isEmpty();
+        awaitedToSwitch = node.state().mustCompareAll() ? routes.lookingElsewhere() : List.of();
+        if (!wasWaiting && !awaitedToSwitch.isEmpty()) {
+            markAllLost();
+            cancelFetching();
+        }
+    }
+
     private void markAllLost() {
         mayHaveLostRings = true;
         partitions.markLost(PartitionSets.range(0, Ring.PARTITIONS));
@@ -241,12 +277,16 @@ final class CatchUpLoop {
         }
     }
 
-    /** Lets the node answer, unless it loses data or the ring changes while a file is written. */
+    /**
+     * Lets the node answer, unless it loses data or the ring changes while a file is written, or a
+     * member may still use another machine for this node.
+     */
     private void finish() {
         switchTo(Activity.FINISHING);
         long changes = partitions.changes();
         partitions.saveComplete(() -> {
-            if (changes == partitions.changes()) {
+            checkRoutes();
+            if (changes == partitions.changes() && routes.areKnown()) {
                 node.comparedAll(() -> switchTo(Activity.IDLE));
             } else {
                 switchTo(Activity.IDLE);

@@ -98,6 +98,9 @@
  * new cluster are all {@code BLANK}. Two of them that find each other empty do not wait for a third
  * that has never answered.
  *
+ * <p><b>A new machine.</b> The node goes on as after a lost disk. But it compares nothing while a
+ * member that is up looks for it at another address, where the old machine may still run.
+ *
  * <p><b>A restored backup.</b> The node is {@code AWAY} at once if the backup is older than the
  * grace period. Otherwise it is {@code UNCHECKED}, and becomes {@code AWAY} when the first peer
  * answers. If tombstones were removed that the backup knows nothing of, the node first sets its

@@ -168,6 +168,14 @@ public class FailureDetector {
         }
     }
 
+    /** Records only which process has sent a message, if the header of the message is ignored. */
+    public void observeProcess(NodeId node, String process) {
+        PeerState peer = peers.get(node);
+        if (peer != null) {
+            peer.observeProcess(process, clock.monotonicNanos());
+        }
+    }
+
     /** Whether two processes have recently sent messages under the name of a node. */
     public boolean runsTwice(NodeId node) {
         return peer(node).runsTwice(clock.monotonicNanos());

@@ -94,6 +94,10 @@ public final class PeerState {
         duplicateDetector.observe(process, before, header.watermark(), nowNanos);
     }
 
+    void observeProcess(String process, long nowNanos) {
+        duplicateDetector.observe(process, watermark, RecordCountWatermark.NONE, nowNanos);
+    }
+
     boolean runsTwice(long nowNanos) {
         return duplicateDetector.isDetected(nowNanos);
     }

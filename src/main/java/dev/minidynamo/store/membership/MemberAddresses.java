@@ -1,5 +1,6 @@
 package dev.minidynamo.store.membership;
 
+import dev.minidynamo.store.catchup.PeerRoutes;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Collects what peers say about addresses, and applies {@link AddressRule} to it.
@@ -27,9 +29,9 @@ import java.util.function.Consumer;
  * where the peer looks for each other member.
  *
  * <p>This process is <i>bypassed</i> if its peers look for this node at another address. It is then
- * a machine that was replaced, or one that they do not know yet, and serves no keys.
+ * a machine that was replaced, or one that they do not know yet, and coordinates nothing.
  */
-public final class MemberAddresses {
+public final class MemberAddresses implements PeerRoutes {
 
     /** A tick takes a second, so these are several heartbeats. */
     private static final int PATIENCE_TICKS = 3;
@@ -49,6 +51,15 @@ public final class MemberAddresses {
 
         /** The address that the peer has most recently named for itself. */
         @Nullable Member claim;
+
+        /**
+         * The address that the process at the address in use names for itself. The two differ
+         * behind a proxy or a tunnel.
+         */
+        @Nullable String alias;
+
+        /** The ticks since the last heartbeat or ring of a process at another address. */
+        int otherSilentTicks = PATIENCE_TICKS;
 
         Destination destination = Destination.UNKNOWN;
         boolean hasSentHeartbeat;
@@ -72,6 +83,10 @@ public final class MemberAddresses {
             return hasSentHeartbeat && silentTicks < PATIENCE_TICKS;
         }
 
+        boolean callsFromElsewhere() {
+            return otherSilentTicks < PATIENCE_TICKS;
+        }
+
         @Nullable Member entryOf(NodeId member) {
             return members.stream().filter(m -> m.id().equals(member)).findFirst().orElse(null);
         }
@@ -85,7 +100,7 @@ public final class MemberAddresses {
 
     private NodesFileDifference.Source source = NodesFileDifference.Source.FILE;
     private Consumer<Member> moveListener = _ -> {};
-    private volatile boolean bypassed;
+    private volatile String bypassProblem = "";
 
     MemberAddresses(NodeContext nodeContext, ClusterConfig file) {
         this.self = nodeContext.self();
@@ -107,28 +122,62 @@ public final class MemberAddresses {
     // ---- what the peers say
 
     /** Records that a peer reaches this process, whatever address it uses. */
-    public void onHeartbeat(NodeId from) {
+    void onHeartbeat(NodeId from) {
         Peer peer = peer(from);
         peer.hasSentHeartbeat = true;
         peer.silentTicks = 0;
         peer.destination = Destination.THIS_PROCESS;
-        if (bypassed) {
+        if (isBypassed()) {
             updateBypassed();
         }
     }
 
+    /** Records a heartbeat or ring of a process that is not at the peer's address. */
+    void onGossipFromElsewhere(NodeId from) {
+        peer(from).otherSilentTicks = 0;
+    }
+
+    /** Returns a peer's own entry in a ring that it has sent, if that is a ring of this cluster. */
+    @Nullable Member claimIn(NodeId from, Membership theirs) {
+        return isOfThisCluster(theirs) && theirs.contains(from)
+                ? theirs.config().member(from)
+                : null;
+    }
+
+    private boolean isOfThisCluster(Membership theirs) {
+        return theirs.config().cluster().equals(ring.members().config().cluster());
+    }
+
+    /** Whether a process with this claim is the one that gets this node's requests. */
+    boolean reaches(Member claim) {
+        return isInUse(claim) || claim.address().equals(peer(claim.id()).alias);
+    }
+
+    /** Records only the address that the sender of a ring names for itself. */
+    void observeClaim(NodeId from, Membership theirs) {
+        Member claim = claimIn(from, theirs);
+        // Of two machines that run as the peer, the one in use must not hide the other's claim.
+        boolean hasOther = failureDetector.runsTwice(from) || peer(from).callsFromElsewhere();
+        if (claim != null && !(hasOther && isInUse(claim))) {
+            peer(from).claim = claim;
+        }
+    }
+
+    /** Records the ring in a reply, which always comes from the address in use. */
+    void observeReply(NodeId from, Membership theirs) {
+        Member claim = claimIn(from, theirs);
+        peer(from).alias = claim == null ? null : claim.address();
+        observe(from, theirs);
+    }
+
     /** Records the addresses in a ring that a peer has sent, whichever version it is. */
     void observe(NodeId from, Membership theirs) {
-        if (!theirs.config().cluster().equals(ring.members().config().cluster())) {
+        if (!isOfThisCluster(theirs)) {
             return;
         }
         Peer peer = peer(from);
         peer.members = theirs.config().nodes();
-        Member claim = peer.entryOf(from);
-        // Of two machines that run as the peer, the one in use must not hide the other's claim.
-        if (claim != null && !(failureDetector.runsTwice(from) && isInUse(claim))) {
-            peer.claim = claim;
-        }
+        observeClaim(from, theirs);
         Member thisNode = peer.entryOf(self);
         if (thisNode == null || !ring.contains(self)) {
             peer.destination = Destination.UNKNOWN;
@@ -148,15 +197,19 @@ public final class MemberAddresses {
             Peer peer = peer(id);
             Liveness liveness = failureDetector.liveness(id);
             boolean calls = peer.hasSentHeartbeat && peer.silentTicks == 0;
+            boolean anyCalls = calls || peer.otherSilentTicks == 0;
             peer.silentTicks++;
+            peer.otherSilentTicks = Math.min(peer.otherSilentTicks + 1, PATIENCE_TICKS);
             peer.onlyAnsweringTicks =
                     liveness == Liveness.UP && !calls ? peer.onlyAnsweringTicks + 1 : 0;
             peer.onlyCallingTicks =
-                    liveness == Liveness.DOWN && calls ? peer.onlyCallingTicks + 1 : 0;
+                    liveness == Liveness.DOWN && anyCalls ? peer.onlyCallingTicks + 1 : 0;
             if (liveness == Liveness.UP && !addressOf(id).equals(peer.answeredAt)) {
                 peer.replacedAt = peer.answeredAt;
                 peer.answeredAt = addressOf(id);
-            } else if (liveness == Liveness.DOWN && !peer.sendsHeartbeats()) {
+            } else if (liveness == Liveness.DOWN
+                    && !peer.sendsHeartbeats()
+                    && !peer.callsFromElsewhere()) {
                 peer.replacedAt = null;
             }
         }
@@ -166,12 +219,13 @@ public final class MemberAddresses {
     /**
      * Returns the peers with which this node has to exchange rings now. A peer that answers but
      * sends no heartbeats may look for this node elsewhere: it needs this node's claim, and this
-     * node needs to know. A senior is asked for as long as its word could change an address.
+     * node needs to know. A peer that seems to call from elsewhere may only have a new alias. A
+     * senior is asked for as long as its word could change an address.
      */
     Set<NodeId> peersToAsk() {
         Set<NodeId> asked = new TreeSet<>();
         for (NodeId id : ring.contains(self) ? ring.peersOf(self) : List.<NodeId>of()) {
-            if (peer(id).onlyAnsweringTicks >= PATIENCE_TICKS) {
+            if (peer(id).onlyAnsweringTicks >= PATIENCE_TICKS || peer(id).callsFromElsewhere()) {
                 asked.add(id);
             }
             NodeId senior = otherClaimOf(id) == null || isListed(id) ? null : seniorFor(id);
@@ -262,6 +316,7 @@ public final class MemberAddresses {
         for (NodeId id : ring.peersOf(self)) {
             if (before.contains(id)
                     && !before.config().member(id).address().equals(addressOf(id))) {
+                peer(id).alias = null;
                 moveListener.accept(ring.members().config().member(id));
             }
         }
@@ -287,13 +342,33 @@ public final class MemberAddresses {
 
     // ---- the address of this node
 
+    @Override
+    public List<NodeId> lookingElsewhere() {
+        return peersThatAreUp()
+                .filter(id -> peer(id).destination == Destination.ELSEWHERE)
+                .toList();
+    }
+
+    @Override
+    public boolean areKnown() {
+        return peersThatAreUp()
+                .filter(failureDetector::mayAnswer)
+                .allMatch(id -> peer(id).hasSentHeartbeat || !peer(id).members.isEmpty());
+    }
+
+    private Stream<NodeId> peersThatAreUp() {
+        return ring.peersOf(self).stream()
+                .filter(id -> ring.contains(self) && failureDetector.isUp(id));
+    }
+
     /** Whether this process is bypassed. Any thread may call it. */
     public boolean isBypassed() {
-        return bypassed;
+        return !bypassProblem.isEmpty();
     }
 
     private void updateBypassed() {
-        bypassed = usedInstead() != null;
+        String usedInstead = usedInstead();
+        bypassProblem = usedInstead == null ? "" : adviceFor(usedInstead);
     }
 
     /**
@@ -316,12 +391,15 @@ public final class MemberAddresses {
         return elsewhere.isEmpty() ? null : elsewhere.getFirst();
     }
 
-    /** Returns what the operator has to do if this process is bypassed; otherwise an empty text. */
+    /**
+     * Returns what the operator has to do if this process is bypassed; otherwise an empty text. Any
+     * thread may call it.
+     */
     public String bypassProblem() {
-        String usedInstead = usedInstead();
-        if (usedInstead == null) {
-            return "";
-        }
+        return bypassProblem;
+    }
+
+    private String adviceFor(String usedInstead) {
         return "The other members look for "
                 + self
                 + " at "

@@ -22,6 +22,15 @@ public interface BatchHeaderExchange {
      */
     void observe(BatchHeader peer, String process);
 
+    /**
+     * Processes the header of a batch of requests, and returns the handler for these requests. A
+     * node ignores the header, and restricts {@code handler}, if the process has been replaced.
+     */
+    default RequestHandler admit(RequestBatch batch, String process, RequestHandler handler) {
+        observe(batch.header(), process);
+        return handler;
+    }
+
     /** Returns a short description of this node's ring, for a peer whose ring differs. */
     String ringDescription();
 }

@@ -9,6 +9,7 @@ import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 
 import org.jspecify.annotations.Nullable;
@@ -253,17 +254,18 @@ public final class SimNetwork {
             return;
         }
         Node node = last(call.to);
-        node.observe(call.to.asReceived(batch.header(), sent), "");
+        RequestBatch received =
+                new RequestBatch(call.to.asReceived(batch.header(), sent), batch.items());
+        RequestHandler handler = node.admit(received, call.processName, node.handler());
         Consumer<Reply> answer =
                 reply -> respond(call, new BatchAnswer.Replies(node.header(), List.of(reply)));
         RequestBatch.Item item = batch.items().getFirst();
-        node.handler()
-                .handle(
-                        batch.header().sender(),
-                        item.request(),
-                        base.sweepMillis() == 0
-                                ? answer
-                                : byDeadline(item.timeoutMillis(), call.to.process(), answer));
+        handler.handle(
+                batch.header().sender(),
+                item.request(),
+                base.sweepMillis() == 0
+                        ? answer
+                        : byDeadline(item.timeoutMillis(), call.to.process(), answer));
     }
 
     /** Answers at the timeout of the request if the node has not answered until then. */
@@ -334,6 +336,7 @@ public final class SimNetwork {
         private final SimNode from;
         private final SimNode to;
         private final SimProcess process;
+        private final String processName;
         private final Request request;
         private final Consumer<Reply> onReply;
         private boolean answered;
@@ -347,6 +350,7 @@ public final class SimNetwork {
             this.from = from;
             this.to = to;
             this.process = process;
+            this.processName = from.processName();
             this.request = request;
             this.onReply = onReply;
         }

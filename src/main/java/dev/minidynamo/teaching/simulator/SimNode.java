@@ -78,6 +78,9 @@ public final class SimNode {
     /** False to imitate a release that has no conditional writes. */
     boolean sendsConditionSupport = true;
 
+    /** Whether requests name their process, which tells two machines of one member apart. */
+    boolean sendsProcessName;
+
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
@@ -92,6 +95,10 @@ public final class SimNode {
 
     public SimDisk disk() {
         return disk;
+    }
+
+    String processName() {
+        return sendsProcessName ? id + "/" + starts : "";
     }
 
     /** Returns a header without the fields that the imitated release lacks. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.cli.servers.CommandLineFixture;
+import dev.minidynamo.store.NodeProblem;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 
@@ -24,6 +26,16 @@ class StatusVersionsTest extends CommandLineFixture {
         assertThat(out.toString())
                 .containsPattern("n1 .* 1\\.1\\.0\\+0a1b2c3d\\Rn2 .* 1\\.0\\.0\\R")
                 .contains("The versions differ: 1.1.0+0a1b2c3d on n1; 1.0.0 on n2.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NodeProblem.OLD_RELEASE, NodeProblem.REPLACEMENT})
+    void aProblemThatAnotherMemberCausesIsPrinted(String subject) throws IOException {
+        status(
+                "\"problems\": [{\"subject\": \"%s\", \"text\": \"Look at n1.\"}],"
+                        .formatted(subject));
+
+        assertThat(out.toString()).containsOnlyOnce("Look at n1.");
     }
 
     @Tag("slow")

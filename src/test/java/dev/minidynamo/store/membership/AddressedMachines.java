@@ -18,6 +18,7 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -26,6 +27,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -47,14 +50,14 @@ final class AddressedMachines {
     private final List<Machine> machines = new ArrayList<>();
     private final SimCluster cluster;
 
-    AddressedMachines() {
+    AddressedMachines(int n, int r, int w) {
         SimClusterSpec spec =
                 new SimClusterSpec(
                         COUNT,
                         /* spares= */ 0,
-                        /* n= */ 2,
-                        /* r= */ 1,
-                        /* w= */ 2,
+                        n,
+                        r,
+                        w,
                         SimClusterSpec.Traffic.MIXED,
                         /* keys= */ 0,
                         /* activeMillis= */ 0,
@@ -85,6 +88,16 @@ final class AddressedMachines {
         return machine;
     }
 
+    SimCluster cluster() {
+        return cluster;
+    }
+
+    /** Delays the messages between two machines in both directions. */
+    void slowLink(Machine one, Machine other, long millis) {
+        cluster.network.links().slow(one.host.index, other.host.index, millis);
+        cluster.network.links().slow(other.host.index, one.host.index, millis);
+    }
+
     void waitFor(long millis) {
         cluster.loop.runFor(millis);
     }
@@ -112,12 +125,12 @@ final class AddressedMachines {
 
         private ClusterConfig file;
         private Source source;
-        private int starts;
         private boolean sharesRings = true;
         private Machine receiver = this;
 
         private Machine(NodeId id, SimNode host) {
             this.host = host;
+            SimNodeTools.setSendsProcessName(host, true);
             this.member = new Member(id, SimClusterSpec.member(host.index).address(), "", null);
         }
 
@@ -172,10 +185,16 @@ final class AddressedMachines {
             sharesRings = false;
         }
 
+        /** Queues a task in the event loop of the node, unless the node is down. */
+        void run(Consumer<Node> task) {
+            if (node() != null) {
+                cluster.loop.at(cluster.loop.nowNanos(), host.process(), () -> task.accept(node()));
+            }
+        }
+
         <T> T ask(BiConsumer<Node, PendingAnswer<T>> request) {
             PendingAnswer<T> answer = new PendingAnswer<>();
-            cluster.loop.at(
-                    cluster.loop.nowNanos(), host.process(), () -> request.accept(node(), answer));
+            run(node -> request.accept(node, answer));
             waitUntil(answer::hasArrived, seconds(10));
             return answer.answer();
         }
@@ -185,6 +204,10 @@ final class AddressedMachines {
             NodeId id = other.member.id();
             return other.address().equals(connections.get(id))
                     && node().ring().members().config().member(id).equals(other.member);
+        }
+
+        boolean hasCaughtUp() {
+            return node().catchUp().mayAnswer() == ReadEligibility.YES;
         }
 
         boolean servesKeys() {
@@ -215,22 +238,13 @@ final class AddressedMachines {
                     Reply failed = new Reply.Failed(Reply.Failure.NOT_SENT, "");
                     ports.scheduler().execute(() -> onReply.accept(failed));
                 } else {
-                    introduceTo(target.receiver.node());
                     ports.remote()
                             .send(target.receiver.host.id, request, priority, timeout, onReply);
                 }
             };
         }
 
-        /** Real requests name their process in an HTTP header, which simulated ones lack. */
-        private void introduceTo(Node peer) {
-            if (peer != null && node() != null) {
-                peer.failureDetector().observe(node().header(), address() + "/" + starts);
-            }
-        }
-
         private void connect(Node node) {
-            starts++;
             advice.clear();
             connections.clear();
             connectToNewMembers(node.ring().members());

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 @Execution(ExecutionMode.CONCURRENT)
 class ReplacedMachineTest {
 
-    private final AddressedMachines story = new AddressedMachines();
+    private final AddressedMachines story =
+            new AddressedMachines(/* n= */ 2, /* r= */ 1, /* w= */ 2);
     private final Machine n1 = story.machineOf("n1");
     private final Machine oldN2 = story.machineOf("n2");
     private final Machine newN2 = story.machineOf("n2");
@@ -277,6 +278,8 @@ class ReplacedMachineTest {
         n1.startWithFile(n1, newN2);
 
         assertThat(story.happens(() -> !oldN2.servesKeys(), seconds(10))).isFalse();
+        assertStrictWritesSucceedAt(oldN2);
+
         n1.stop();
         assertThat(story.happens(() -> !oldN2.servesKeys(), seconds(10))).isFalse();
     }

@@ -61,6 +61,13 @@ class CopyFolderScriptTest {
     }
 
     @Test
+    void theMembersThatSupportConditionsAreCopied() throws Exception {
+        copy("printf n2 >n1/kv/conditions");
+
+        assertThat(copied("conditions")).hasContent("n2");
+    }
+
+    @Test
     void aSegmentThatIsDeletedDuringTheCopyIsCopied() throws Exception {
         copy(COMPACT + "cp() { case $1 in *.seg) compact;; esac; command cp \"$@\"; }");
 

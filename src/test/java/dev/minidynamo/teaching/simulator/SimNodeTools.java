@@ -100,6 +100,11 @@ public final class SimNodeTools {
         node.sendsConditionSupport = sends;
     }
 
+    /** Sets whether the requests of a node name their process, as real ones do. */
+    public static void setSendsProcessName(SimNode node, boolean sends) {
+        node.sendsProcessName = sends;
+    }
+
     /** Whether these bytes are synced, in a file whose path begins with {@code prefix}. */
     public static boolean durablyHolds(SimDisk disk, String prefix, byte[] bytes) {
         return disk
