@@ -42,6 +42,7 @@ final class ReplayEventExtractor {
 
     private final MergedReplayNotes history;
     private final NodeCopyHistory copies;
+    private final OvertakingWrites overtakingWrites = new OvertakingWrites();
     private final List<ReplayChapter> chapters = new ArrayList<>();
 
     private ReplayEventExtractor(MergedReplayNotes history, NodeCopyHistory copies) {
@@ -60,8 +61,8 @@ final class ReplayEventExtractor {
             NodeCopyHistory copies) {
         ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
         extractor.addProcesses(processEvents);
+        extractor.addRenewedProposals(); // first, because they can overtake requests
         extractor.addRequests();
-        extractor.addRenewedProposals();
         extractor.addHints();
         extractor.addSuspicions();
         extractor.addRings();
@@ -100,6 +101,7 @@ final class ReplayEventExtractor {
                 answers.put(List.of((long) timed.process(), response.call()), timed);
             }
         }
+        collectWrites(answers);
         WriteHolderFinder writes = new WriteHolderFinder(history, copies);
         for (TimedNote timed : history.notes()) {
             if (timed.note()
@@ -110,11 +112,15 @@ final class ReplayEventExtractor {
                                 ? VisibleKeyText.of(key) + " = " + RecordedVersionTable.text(value)
                                 : VisibleKeyText.of(key);
                 TimedNote end = answers.get(List.of((long) timed.process(), call));
+                long micros = timed.micros();
                 MessageLabel label = null;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
                 if (end != null
                         && end.note() instanceof Note.Told(_, _, RecordedClientResult answer)) {
                     label = answer.words();
+                    if (overtakingWrites.mayHaveCaused(answer, key, timed.micros(), end.micros())) {
+                        micros = end.micros();
+                    }
                     if (operation != Note.Operation.READ && answer.version() != null) {
                         storage =
                                 writes.locate(
@@ -127,10 +133,25 @@ final class ReplayEventExtractor {
                 }
                 String node = timed.node().value();
                 add(
-                        timed.micros(),
+                        micros,
                         key,
                         new ReplayEvent.Request(
                                 node, operation, what, conditional, label, storage));
+            }
+        }
+    }
+
+    private void collectWrites(Map<List<Long>, TimedNote> answers) {
+        for (TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Asked asked && asked.wish() != Note.Operation.READ) {
+                TimedNote end = answers.get(List.of((long) timed.process(), asked.call()));
+                RecordedClientResult answer =
+                        end != null && end.note() instanceof Note.Told told
+                                ? told.answer()
+                                : RecordedClientResult.SILENCE;
+                if (!answer.words().equals(MessageLabel.CONDITION_FAILED)) {
+                    overtakingWrites.add(asked.key(), answer.version(), timed.micros());
+                }
             }
         }
     }
@@ -149,6 +170,7 @@ final class ReplayEventExtractor {
                     && !ballot.equals(proposed.version())
                     && ballots.add(ballot)) {
                 Key key = HiddenKey.clientKeyOf(hidden);
+                overtakingWrites.add(key, null, exchange.sent());
                 add(
                         exchange.sent(),
                         key,

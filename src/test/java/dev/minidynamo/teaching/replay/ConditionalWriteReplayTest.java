@@ -17,6 +17,8 @@ import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -132,6 +134,54 @@ class ConditionalWriteReplayTest {
         assertThat(nodes.run(15_000).steps(null))
                 .anyMatch(step -> step.endsWith("with a condition. No answer has been noted."))
                 .anyMatch(step -> step.endsWith("proposes seat = Ann again with a new ballot."));
+    }
+
+    @Test
+    void aRefusalFollowsTheWriteThatHasOvertakenIt() {
+        slowDownN2();
+        send(2, "Bob", WriteCondition.ABSENT);
+        nodes.run(1);
+        book(1, "Ann");
+
+        assertThat(nodes.run(2_000).steps(null))
+                .filteredOn(step -> step.startsWith("A client"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("seat = Ann"),
+                        second -> assertThat(second).contains("seat = Bob", "(412)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seat", "cart/1"})
+    void aReadFollowsTheWriteWhoseValueItReturns(String key) {
+        slowDownN2();
+        nodes.node(2)
+                .node()
+                .coordinator()
+                .get(Key.utf8(key), new OperationOptions(2, QuorumMode.SLOPPY, 2_000), _ -> {});
+        nodes.run(1).put(1, key, "Ann");
+
+        assertThat(nodes.steps(null))
+                .filteredOn(step -> step.startsWith("A client"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains(key + " = Ann"),
+                        second -> assertThat(second).contains("answers: " + key + " is Ann"));
+    }
+
+    @Test
+    void aRefusalFollowsTheAbandonedWriteThatItsNodeFinishes() {
+        send(1, "Ann", WriteCondition.ABSENT);
+        runUntilN2HasTheProposal();
+        nodes.kill(1);
+        nodes.run(1_000);
+        book(2, "Bob");
+
+        assertThat(String.join(" ", nodes.run(2_000).steps(null)))
+                .containsSubsequence("proposes seat = Ann again", "(412)");
+    }
+
+    private void slowDownN2() {
+        nodes.cluster.network.links().slow(1, 0, 60);
+        nodes.cluster.network.links().slow(1, 2, 60);
     }
 
     @Test
