@@ -36,5 +36,9 @@ export function film(recording) {
   const underWay = (event) =>
     messages.filter((message) => message.sent <= event && (message.arrived < 0 ? times[event] - times[message.sent] < LOST_FOR : message.arrived > event));
 
-  return { ...recording, last, timeOf, momentOf, progress, underWay };
+  const senders = new Map(recording.told.requests.flatMap(({ question, answer, client }) => [[messages[question], client], [messages[answer], client]]));
+  const clients = [...new Set(senders.values())].filter(Boolean);
+  const clientOf = (message) => senders.get(message) ?? "";
+
+  return { ...recording, clients, clientOf, last, timeOf, momentOf, progress, underWay };
 }

@@ -1,5 +1,5 @@
 // Messages on their way between nodes, or between a client and a node.
-import { placeOf } from "./nodes.js";
+import { placeOf, placeOfClient } from "./places.js";
 import { chip, draw } from "./svg.js";
 
 const ASIDE = 15; // so that an answer does not run into its question
@@ -35,8 +35,9 @@ export class Messages {
     return element;
   }
 
-  sentence({ from, to, text, arrived }) {
-    const name = (node) => (node < 0 ? "client" : this.film.nodes[node]);
+  sentence(message) {
+    const { from, to, text, arrived } = message;
+    const name = (node) => (node < 0 ? this.film.clientOf(message) || "client" : this.film.nodes[node]);
     return `${name(from)} to ${name(to)}: ${text}${arrived < 0 ? " (lost)" : ""}`;
   }
 
@@ -45,8 +46,7 @@ export class Messages {
     for (const { message, element } of this.flying) {
       const progress = this.film.progress(message, moment);
       element.setAttribute("visibility", message.from < 0 && progress <= 0 ? "hidden" : "visible"); // a client has yet to ask
-      const from = placeOf(this.film, message.from);
-      const to = placeOf(this.film, message.to);
+      const [from, to] = [message.from, message.to].map((node) => (node < 0 ? placeOfClient(this.film, this.film.clientOf(message)) : placeOf(this.film, node)));
       const length = Math.hypot(to.x - from.x, to.y - from.y);
       const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
       const way = from.r + 8 + (length - from.r - to.r - 16) * Math.max(0, Math.min(1, progress));

@@ -1,20 +1,17 @@
 // The discs of the nodes: what each holds of the key, what it keeps for others, and how it is.
-import { CENTRE, at, chip, choosable, draw, shortened } from "./svg.js";
+import { placeOf, showsRace } from "./places.js";
+import { CENTRE, chip, choosable, draw, shortened } from "./svg.js";
 
 const LINE = 14; // characters of a value in a node
-const size = (count) => (count > 6 ? 58 : count > 5 ? 64 : 72);
-const orbit = (count) => (count > 5 ? 196 : 182);
-
-export const placeOf = (film, node) => (node < 0 ? { x: CENTRE, y: CENTRE, r: 36 } : { ...at((360 * node) / film.nodes.length, orbit(film.nodes.length)), r: size(film.nodes.length) });
 
 export function drawNode(film, node, event, key, owners) {
   const state = film.states[film.events[event].states[node]];
-  const { x, y, r } = placeOf(film, node);
+  const { x, y, r, tagsBeside } = placeOf(film, node);
   const order = owners.indexOf(node);
   const held = state.copies[key] ?? -1;
   const hidden = hiddenCells(film, state, key);
   const label = `${film.nodes[node]}, ${state.condition}${held < 0 ? "" : `, holds ${film.versions[held].value}`}`;
-  const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], [label, ...hidden].join(", ")) });
+  const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], [label, ...hidden.map(tagOf)].join(", ")) });
   group.append(draw("circle", { r, class: "body" }), draw("text", { class: "name", dy: -r * 0.27 }, film.nodes[node]));
   if (held >= 0) group.append(copy(film, held, newest(film, event, key), r));
   const word = wordOf(state);
@@ -23,8 +20,13 @@ export function drawNode(film, node, event, key, owners) {
   // Messages fly between the nodes, so hints lie on the side that faces away from them.
   const [outwards, away] = [y > CENTRE + 1 ? 0 : (x - CENTRE) * 0.3, y < CENTRE - 1 ? -1 : 1];
   const gap = away < 0 && state.clockMillis ? 42 : 22;
-  hidden.forEach((text, i) => group.append(moved(chip(text, 20, { class: "hidden" }), 0, away * (r + gap - 6 + 30 * i))));
-  notes(film, state, key).forEach((text, i) => group.append(note(text, outwards, away * (r + gap + 30 * hidden.length + 36 * i))));
+  const [size, pitch] = showsRace(film) ? [24, 38] : [20, 30];
+  const tagAt = (x, down) => (tagsBeside ? [r + 122, down - 20] : [x, away * (r + gap + down)]);
+  hidden.forEach((version, i) => {
+    const outdated = version.ballot > 0 && version.ballot < highestBallot(film, event, key).number;
+    group.append(moved(chip(tagOf(version), size, { class: "hidden", "data-old": outdated || undefined }), ...tagAt(0, pitch * (i + 1) - 36)));
+  });
+  notes(film, state, key).forEach((text, i) => group.append(note(text, ...tagAt(outwards, pitch * hidden.length + 36 * i))));
   if (state.clockMillis) group.append(moved(chip(clock(state.clockMillis), 22, { class: "clock" }), r * 0.5, -r - 4));
   return group;
 }
@@ -51,10 +53,18 @@ function copy(film, held, rank, r) {
   return draw("g", {}, ...lines.map((line, i) => moved(chip(shortened(line, LINE), 15, attributes), 0, r * 0.03 + 22 * i)));
 }
 
-// The labels of the key's ballot and, until it is cleared, of its proposal.
+// The key's ballot and, until it is cleared, its proposal.
 function hiddenCells(film, state, key) {
   const held = film.keys.map(({ clientKey }, i) => clientKey === key && film.versions[state.copies[i]]);
-  return held.filter((version) => version && !version.deleted).map(({ value }) => shortened(value, 24));
+  return held.filter((version) => version && !version.deleted);
+}
+
+const tagOf = ({ value, ballot, writer }) => shortened(ballot ? `ballot ${ballot} by ${writer}` : value, 24);
+
+export function highestBallot(film, event, key) {
+  const numbers = film.events[event].states.flatMap((state) => hiddenCells(film, film.states[state], key)).map(({ ballot }) => ballot).filter(Boolean);
+  const number = Math.max(0, ...numbers);
+  return { number, holders: numbers.filter((held) => held === number).length };
 }
 
 const notes = (film, state, key) => state.hints.filter((hint) => hint.key === key).slice(0, 2).map((hint) => `for ${film.nodes[hint.target]}: ${shortened(film.versions[hint.version].value, 20)}`);

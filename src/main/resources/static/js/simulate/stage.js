@@ -1,15 +1,17 @@
 // The picture at one moment: drawn anew after each event, while messages move in between.
 import { Messages } from "./messages.js";
-import { drawNode, placeOf } from "./nodes.js";
+import { drawNode } from "./nodes.js";
+import { RACE_SIZE, placeOf, placeOfClient, showsRace } from "./places.js";
+import { drawRace, startOfRace } from "./race.js";
 import { drawRing } from "./ring.js";
-import { CENTRE, draw, shortened } from "./svg.js";
+import { draw, shortened } from "./svg.js";
 import { drawTrees } from "./trees.js";
 
 export class Stage {
   constructor(place, choose, open) {
     this.layers = Object.fromEntries(["back", "nodes", "messages", "client"].map((name) => [name, draw("g", { class: name })]));
     this.messages = new Messages(this.layers.messages, choose);
-    this.picture = draw("svg", { viewBox: "0 0 800 800", role: "group", "aria-label": "The nodes and their messages" }, ...Object.values(this.layers));
+    this.picture = draw("svg", { role: "group", "aria-label": "The nodes and their messages" }, ...Object.values(this.layers));
     place.replaceChildren(this.picture);
     const opened = ({ target }) => target.closest("[data-act]");
     this.picture.addEventListener("click", (event) => opened(event) && open(opened(event)));
@@ -20,13 +22,14 @@ export class Stage {
     });
   }
 
-  show(film, moment, { marks, trees }, key) {
+  show(film, moment, { marks, trees, race }, key) {
     const event = Math.floor(moment);
-    const drawn = `${event} ${marks} ${trees} ${key}`;
+    const drawn = `${event} ${marks} ${trees} ${key} ${race}`;
     if (film !== this.film || drawn !== this.drawn) {
       Object.assign(this, { film, drawn });
+      this.picture.setAttribute("viewBox", showsRace(film) ? `0 0 ${RACE_SIZE.width} ${RACE_SIZE.height}` : "0 0 800 800");
       if (trees) this.drawTrees(event);
-      else this.drawNodes(event, marks, key);
+      else this.drawNodes(event, marks, key, showsRace(film) && race);
     }
     this.messages.move(moment);
   }
@@ -39,33 +42,41 @@ export class Stage {
     this.layers.client.replaceChildren();
   }
 
-  drawNodes(event, marks, key) {
+  drawNodes(event, marks, key, race) {
     const { film } = this;
     const ring = film.events[event].ring;
-    const owners = film.rings[ring].orders[key].slice(0, film.quorums.n).slice(0, Math.max(0, marks - 1));
+    const owners = race ? [] : film.rings[ring].orders[key].slice(0, film.quorums.n).slice(0, Math.max(0, marks - 1));
     const focused = this.picture.contains(document.activeElement) && document.activeElement.dataset.act;
-    this.layers.back.replaceChildren(drawRing(film, ring, key, marks), ...ways(film), ...cuts(film, event));
-    this.layers.client.replaceChildren(client(film, event)); // above the messages, which would hide its answer
+    this.layers.back.replaceChildren(race ? drawRace(film, event, race, key) : drawRing(film, ring, key, marks), ...ways(film), ...cuts(film, event));
+    this.layers.client.replaceChildren(...clients(film, event, race ? startOfRace(film, race) : -1)); // above the messages, which would hide its answer
     this.layers.nodes.replaceChildren(...film.nodes.map((_, node) => drawNode(film, node, event, key, owners)));
     if (typeof focused === "string") this.picture.querySelector(`[data-act="${focused}"]`)?.focus();
     this.messages.begin(film, event);
   }
 }
 
+// Beside clients with names, the one without a name appears only until another one acts.
+function clients(film, event, since) {
+  if (!film.messages.some((message) => message.from < 0)) return [];
+  const arrived = film.messages.filter((message) => (message.from < 0 || message.to < 0) && message.arrived > since && message.arrived <= event);
+  const last = (name) => arrived.findLast((message) => film.clientOf(message) === name);
+  const unnamed = film.clients.length === 0 || (last("") && (last("").from < 0 || last("") === arrived.at(-1)));
+  return [...film.clients, ...(unnamed ? [""] : [])].map((name) => client(film, name, last(name)));
+}
+
 // The client, with the answer that it got last.
-function client(film, event) {
-  if (!film.messages.some((message) => message.from < 0)) return "";
-  const heard = film.messages.findLast((message) => (message.from < 0 || message.to < 0) && message.arrived >= 0 && message.arrived <= event);
-  const place = { class: "client", transform: `translate(${CENTRE} ${CENTRE})` };
+function client(film, name, heard) {
+  const { x, y } = placeOfClient(film, name);
+  const place = { class: "client", "data-client": name || undefined, transform: `translate(${x} ${y}) scale(${showsRace(film) ? 1.2 : 1})` };
   const body = (width, height) => draw("rect", { x: -width / 2, y: -height / 2, width, height, rx: 30 });
-  if (!heard || heard.to >= 0) return draw("g", place, body(84, 64), draw("text", { dy: 7 }, "client"));
+  if (!heard || heard.to >= 0) return draw("g", place, body(84, 64), draw("text", { dy: 7 }, name || "client"));
   const fault = faultOf(film, heard);
-  const label = shortened(heard.label, 20);
+  const label = film.clients.includes(heard.label) ? `“${heard.label}”` : shortened(heard.label, 20);
   const size = Math.max(15, Math.min(24, 220 / label.length));
   const top = fault ? -18 : -7;
   return draw("g", { ...place, "data-kind": heard.kind, "data-fault": fault },
     body(Math.max(fault ? 96 : 84, label.length * size * 0.62 + 30), fault ? 88 : 64),
-    draw("text", { dy: top }, "client"),
+    draw("text", { dy: top }, name || "client"),
     draw("text", { dy: top + 25, class: "heard", "font-size": size }, label),
     fault ? draw("text", { dy: top + 48, class: "fault" }, fault) : "");
 }

@@ -60,8 +60,9 @@ function follow({ element, asked, heard, end }, film, event) {
   if (element.dataset.state === state) return;
   element.dataset.state = state;
   const answer = state === "asked" ? "…" : heard?.label ?? "no answer";
-  element.textContent = state === "later" ? "" : `${asked.label} → ${answer}`;
-  element.title = state === "later" ? "a later request" : `${film.nodes[asked.to]}: ${asked.text} → ${state === "asked" ? "…" : heard?.text ?? "no answer"}`;
+  const client = film.clientOf(asked);
+  element.textContent = state === "later" ? "" : `${client && `${client}: `}${asked.label} → ${answer}`;
+  element.title = state === "later" ? "a later request" : `${client && `${client} to `}${film.nodes[asked.to]}: ${asked.text} → ${state === "asked" ? "…" : heard?.text ?? "no answer"}`;
 }
 
 // One stop for the tabulator; the arrows go from bar to bar.

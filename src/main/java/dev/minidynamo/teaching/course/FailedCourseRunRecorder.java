@@ -236,7 +236,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
             Recording.Version cart = list.get(number);
             list.set(
                     number,
-                    new Recording.Version(cart.value(), false, cart.writer(), cart.rank(), clock));
+                    new Recording.Version(
+                            cart.value(), false, cart.writer(), cart.rank(), clock, 0));
         });
         return list;
     }

@@ -1,10 +1,11 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.teaching.recording.ClientObservations;
 
 /**
- * A lesson that shows why quorums alone cannot prevent a double booking, and how a conditional
- * write does (P18).
+ * A lesson that shows why neither quorums nor a check on each node can prevent a double booking,
+ * and how a conditional write does (P18).
  */
 final class LastSeatLesson {
 
@@ -13,11 +14,23 @@ final class LastSeatLesson {
 
     private static final int BOB = 2;
 
+    /** The position of the node through which the seat is freed. */
+    private static final int THIRD = 3;
+
     /**
-     * Lets a restarted node meet its peers, but is too short for the nodes to settle a proposal by
+     * Lets a node meet its peers again, but is too short for the nodes to settle a proposal by
      * themselves.
      */
     private static final long REJOIN_MILLIS = 1_500;
+
+    /**
+     * By then, each unanswered write has become a hint. The lesson drops these, to keep its picture
+     * simple.
+     */
+    private static final long HINT_MILLIS = 2_100;
+
+    private static final String WITH_CONDITION =
+            "With a condition (If-Match): only if still unchanged";
 
     private LastSeatLesson() {}
 
@@ -36,119 +49,155 @@ final class LastSeatLesson {
     }
 
     private static void script(LessonScript script) {
-        script.step(
-                "One seat is left, and Ann and Bob both want it. Each will read the key “seat”, and"
-                        + " write their name if it is free. Ann uses {1}, and Bob uses {2}.");
-        script.put(ANN, "free");
-        bookSloppily(script);
-        bookStrictly(script);
-        script.step(
-                "The seat is free again, and both read it. This time, each write will have a"
-                    + " condition, If-Match: the seat must still have the version that was read.");
-        freeAndRead(script);
+        bookWithoutConditions(script);
+        bookOnDifferentNodes(script);
         if (script.mustMeet()) {
             bookWithConditions(script);
             killAnnsNode(script);
+            takeOver(script);
         } else {
-            script.step(
-                    "Both writes are refused: a condition needs R + W > N, so that each writer sees"
-                            + " what the other has done. Raise R or W to continue.");
-            script.beginPutIfUnchanged(ANN, "Ann");
-            script.beginPutIfUnchanged(BOB, "Bob");
-            script.settle();
+            refuseConditions(script);
         }
     }
 
-    private static void bookSloppily(LessonScript script) {
+    private static void bookWithoutConditions(LessonScript script) {
         script.step(
-                "With ordinary, sloppy requests, both read “free”, and both writes succeed. Bob's"
-                        + " write replaces Ann's, but each believes that the seat is theirs.");
-        script.get(ANN);
-        script.settle();
-        script.get(BOB);
-        script.settle();
-        script.put(ANN, "Ann");
-        script.put(BOB, "Bob");
-    }
+                "One seat is left, and Ann and Bob both want it. Ann reads the key “seat” through"
+                        + " {1}, and Bob reads it through {2}. Both see that it is free.");
+        beginRace(script, "Without a condition");
 
-    private static void bookStrictly(LessonScript script) {
         script.step(
-                "With strict requests, both succeed again. "
+                "Both succeed, and Bob's name replaces Ann's. "
                         + (script.mustMeet()
-                                ? "R + W > N is not enough: Bob's read was correct, but Ann wrote"
-                                        + " between his read and his write."
-                                : "Larger quorums would not help: Bob's read was correct, but Ann"
-                                        + " wrote between his read and his write."));
+                                ? "R + W > N is not enough"
+                                : "Larger quorums would not help")
+                        + ": Bob's read was correct, but Ann wrote between his read and his"
+                        + " write.");
         script.askVisitor(
-                "The seat is freed, and they try again with strict requests, R = {r} and W = {w}."
-                        + " Whose write succeeds?",
+                "Ann will write her name, and then Bob his. All requests are strict, with R = {r}"
+                        + " and W = {w}. Whose write succeeds?",
                 "Only Ann's",
                 "Only Bob's",
                 "Both");
-        freeAndRead(script);
-        script.putStrictly(ANN, "Ann");
-        script.putStrictly(BOB, "Bob");
+        script.solution("Both");
+        script.as("Ann").putStrictly(ANN, "Ann");
+        script.as("Bob").putStrictly(BOB, "Bob");
+    }
+
+    /**
+     * The store has no check on each node. These ordinary writes reach only nodes on which the seat
+     * is free, so such a check would change nothing.
+     */
+    private static void bookOnDifferentNodes(LessonScript script) {
+        script.step(
+                "They start again, and {2} is cut off. What if each node took a name only while its"
+                    + " own copy is free? Every such check would pass here, yet the copies"
+                    + " differ.");
+        beginRace(script, "If each node checked its own copy");
+        script.deliverHints(false);
+        script.cut(BOB, true);
+        script.as("Ann").put(ANN, "Ann");
+        script.as("Bob").put(BOB, "Bob");
+        script.run(HINT_MILLIS);
+        script.dropHints(ANN);
+        script.dropHints(BOB);
+        script.dropHints(THIRD);
+        script.await(() -> !script.hasHints());
+
+        script.step(
+                "Bob's name reached only one node, but it is newer, so read repair spreads it over"
+                        + " Ann's. The nodes must agree on one name before any of them changes the"
+                        + " seat.");
+        script.askVisitor(
+                "Two nodes have Ann, and one has Bob, who wrote later. Which name stays when the"
+                        + " links work again?",
+                "Ann",
+                "Bob");
+        script.solution("Bob");
+        script.cut(BOB, false);
+        script.deliverHints(true);
+        script.run(REJOIN_MILLIS);
+        script.as("Bob").get(BOB);
+        script.await(() -> script.holdAll("Bob"));
+        script.settle();
+    }
+
+    private static void refuseConditions(LessonScript script) {
+        script.step(
+                "They start again, with a condition. Both writes are refused: to agree, the nodes"
+                        + " need R + W > N, so that each writer sees the other. Raise R or W to"
+                        + " continue.");
+        beginRace(script, WITH_CONDITION);
+        script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
+        script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
+        script.settle();
     }
 
     private static void bookWithConditions(LessonScript script) {
         script.step(
-                "Ann's condition holds. Before the seat changes, the nodes must agree on one write,"
-                    + " by Paxos. {1} first stores a ballot, which claims the right to decide.");
-        script.beginPutIfUnchanged(ANN, "Ann");
-        script.await(() -> script.quorumHolds(HiddenKey.BALLOT));
+                "They start again, with a condition. The nodes now agree first, by Paxos. {1} opens"
+                        + " ballot 1, a numbered attempt to choose one name. {w} of {n} nodes must"
+                        + " accept it.");
+        beginRace(script, WITH_CONDITION);
+        script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
+        script.await(() -> script.quorumHolds(HiddenKey.BALLOT, ANN));
 
         script.step(
-                "{1} stores Ann's name as a proposal, beside the key. Bob's write has arrived too,"
-                    + " and the seat is still free. But the ballot of {1} makes his write wait.");
-        script.beginPutIfUnchanged(BOB, "Bob");
-        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL));
+                "{1} stores Ann's name as a proposal, which also needs {w} of {n} nodes. Bob's"
+                    + " write arrives, and waits for its turn, because a higher ballot would"
+                    + " interrupt ballot 1.");
+        script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
+        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, ANN));
 
         script.step(
-                "No newer ballot has appeared, so {1} writes the seat and clears the proposal. Ann"
-                        + " succeeds. Bob's condition is now false, and he gets the status 412.");
+                "Ballot 1 is still the highest, so its proposal is chosen, and only now does the"
+                    + " seat change. Ann succeeds. Bob's condition is false, and he gets the status"
+                    + " 412.");
         script.settle();
     }
 
     private static void killAnnsNode(LessonScript script) {
         script.step(
-                "The seat is freed once more, and both read it. This time, {1} is killed just after"
-                        + " it has stored Ann's proposal. Ann gets no answer.");
-        freeAndRead(script);
-        script.beginPutIfUnchanged(ANN, "Ann");
-        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL));
+                "They start again. {1} proposes Ann in ballot 2, and is killed. Ann gets no answer."
+                        + " If a ballot were a lock, the seat would stay locked by a dead node.");
+        beginRace(script, "With a condition, and a node that dies");
+        script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
+        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, ANN));
         script.kill(ANN);
         script.settle();
+    }
 
+    private static void takeOver(LessonScript script) {
         if (script.conditionsNeedAllOwners()) {
             script.step(
-                    "These quorums need every owner, so Bob is refused until {1} is back. When he"
-                            + " retries, {2} finds Ann's proposal and finishes her write. Bob gets"
-                            + " 412.");
-            script.beginPutIfUnchanged(BOB, "Bob");
+                    "These quorums need every node, so Bob is refused until {1} is back. Then {2}"
+                        + " takes over with ballot 3. It finds Ann's proposal, which may be chosen,"
+                        + " and keeps it.");
+            script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
             script.settle();
             restartAnnsNode(script);
         } else {
             script.step(
-                    "{2} stores a newer ballot, and finds Ann's proposal. Her write may have been"
-                            + " decided already, so {2} finishes it. Bob gets 412.");
+                    "{2} takes over with ballot 3. That is safe: any {w} of {n} nodes include one"
+                            + " with Ann's proposal. It may have been chosen already, so {2} must"
+                            + " propose Ann again.");
         }
         script.askVisitor(
-                "The seat is still free, and Bob sends his write. Who gets the seat in the end?",
-                "Ann",
-                "Bob",
-                "Both");
-        script.beginPutIfUnchanged(BOB, "Bob");
-        script.settle();
+                "The seat is still free, and Bob will write. His node {2} may take over with a"
+                        + " higher ballot. Which name will it propose?",
+                "Ann", "Bob");
+        script.solution("Ann");
+        script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
+        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, BOB));
 
         script.step(
-                "{1} is back. Ann repeats her write, and gets 412 too. So she reads the seat, and"
-                        + " finds her own name. Even if a node dies, there is at most one winner.");
+                "{2} finishes Ann's write, so Bob gets 412. Once {1} is back, Ann reads her own"
+                    + " name. With ballots, there is at most one winner, even if a node dies.");
+        script.settle();
         if (!script.conditionsNeedAllOwners()) {
             restartAnnsNode(script);
         }
-        script.beginPutIfUnchanged(ANN, "Ann");
-        script.settle();
-        script.getStrictly(ANN);
+        script.as("Ann").getStrictly(ANN);
     }
 
     private static void restartAnnsNode(LessonScript script) {
@@ -156,9 +205,11 @@ final class LastSeatLesson {
         script.run(REJOIN_MILLIS);
     }
 
-    private static void freeAndRead(LessonScript script) {
-        script.put(ANN, "free");
-        script.getStrictly(ANN);
-        script.getStrictly(BOB);
+    /** Frees the seat, and lets both clients read it. */
+    private static void beginRace(LessonScript script, String title) {
+        script.race(title);
+        script.as(ClientObservations.UNNAMED).put(THIRD, "free");
+        script.as("Ann").getStrictly(ANN);
+        script.as("Bob").getStrictly(BOB);
     }
 }

@@ -50,6 +50,7 @@ public final class LessonCatalog {
         script.askVisitor(
                 "{5} does not own “lunch”. What does it do when a client writes this key?",
                 "Refuse the write", "Store it itself", "Send it to the owners");
+        script.solution("Send it to the owners");
         script.put(5, "soup");
         script.step(
                 "Reads work the same way. No node is special, and there is no central table of"
@@ -94,6 +95,7 @@ public final class LessonCatalog {
                 "The write has succeeded. What does a read through {last} return now?",
                 "soup",
                 "fish");
+        script.solution("{answer}");
         script.get(script.owns());
         script.run(1);
         script.step(meeting(script));
@@ -143,6 +145,7 @@ public final class LessonCatalog {
         script.askVisitor(
                 "{2} owns “lunch”, but is down. What happens to a write?",
                 "It fails", "It waits for {2}", "Another node takes it");
+        script.solution("Another node takes it");
         script.deliverHints(false);
         script.put(1, "fish");
         script.step(
@@ -187,6 +190,7 @@ public final class LessonCatalog {
                 "The longer {3} is silent, the higher the suspicion. Once {1} suspects {3}, it"
                         + " prefers other nodes where it has a choice.");
         script.askVisitor("Can {1} know whether {3} was killed?", "Yes", "No");
+        script.solution("No");
         script.await(() -> script.believes(1, 3, "suspect"));
         script.step(
                 "After 2.5 seconds without an answer, {3} counts as down. {1} and {2} each decide"
@@ -221,30 +225,32 @@ public final class LessonCatalog {
         script.step(
                 "“lunch” is an ordinary key, so the later timestamp wins. It comes from the clock"
                         + " of the node that takes the write. The value is soup.");
-        script.put(2, "soup");
+        script.as("Ann").put(2, "soup");
         script.step(
                 "The clock of {1} is slightly ahead, which no node notices. Ann writes fish through"
                         + " {1}.");
         script.jump(1, SMALL_SKEW_MILLIS);
         script.put(1, "fish");
         script.step("A moment later, Bob writes cake through {4}. His write succeeds.");
-        script.put(4, "cake");
+        script.as("Bob").put(4, "cake");
         script.step(
                 "Lunch is {answer}: it was written first, but has the later timestamp. Bob's cake"
                         + " is lost without an error.");
         script.askVisitor(
                 "Ann wrote fish, then Bob wrote cake. What is lunch now?", "fish", "cake");
+        script.solution("{answer}");
         script.get(2);
         script.settle();
         script.step(
                 "A clock that is an hour ahead would win for an hour. So nodes compare their"
                         + " clocks, and one that is more than 0.5 seconds ahead refuses writes.");
         script.askVisitor(
-                "Now the clock of {1} jumps an hour ahead. What does it do with a write?",
+                "If the clock of {1} jumps an hour ahead, what does {1} do with a write?",
                 "Accept it", "Refuse it");
+        script.solution("Refuse it");
         script.jump(1, HOUR_MILLIS);
         script.run(1_500);
-        script.put(1, "pizza");
+        script.as("Ann").put(1, "pizza");
         script.step(
                 "The clock is corrected. But a small error can still cost a write. If no write may"
                         + " be lost, use a key that keeps both values, like the shopping cart.");
@@ -257,7 +263,7 @@ public final class LessonCatalog {
                     + " {answer}.");
         script.jump(1, SMALL_SKEW_MILLIS);
         script.put(1, "pie");
-        script.putStrictly(4, "cake");
+        script.as("Bob").putStrictly(4, "cake");
         script.get(2);
         script.settle();
     }
@@ -289,6 +295,7 @@ public final class LessonCatalog {
                 "All of it",
                 "Only what the new node owns",
                 "None of it");
+        script.solution("Only what the new node owns");
         script.await(() -> script.holds(5, "soup"));
         script.step(
                 "{3} no longer owns “lunch”. It checks that all owners have a copy, and then"

@@ -34,6 +34,7 @@ final class LessonClient {
     /** Longer than the coordinator's timeout, so that its refusal still arrives. */
     private static final long MAX_WAIT_MILLIS = 2_500;
 
+    final String name;
     private final SimCluster cluster;
     private final SimClusterRecorder recorder;
     private final Key key;
@@ -42,7 +43,8 @@ final class LessonClient {
     /** Holds while the key is as the last successful read has found it. */
     private WriteCondition unchanged = WriteCondition.ABSENT;
 
-    LessonClient(SimCluster cluster, SimClusterRecorder recorder, Key key) {
+    LessonClient(String name, SimCluster cluster, SimClusterRecorder recorder, Key key) {
+        this.name = name;
         this.cluster = cluster;
         this.recorder = recorder;
         this.key = key;
@@ -151,7 +153,8 @@ final class LessonClient {
             Consumer<MessageLabel> answered,
             BiConsumer<QuorumCoordinator, Consumer<RecordedClientResult>> call) {
         boolean[] ended = {false};
-        RecordedClientHistory.Request request = recorder.onClientRequest(at.index, key, question);
+        RecordedClientHistory.Request request =
+                recorder.onClientRequest(name, at.index, key, question);
         Consumer<RecordedClientResult> onResult =
                 answer -> {
                     if (!ended[0]) {

@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
@@ -20,7 +21,9 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,9 +31,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The cluster and the client of a lesson. Methods identify a node by its position in the preference
- * list of the lesson's key. Positions 1 to N are the owners, followed by the fallbacks and then by
- * the nodes that have not joined yet.
+ * The cluster and the clients of a lesson. Methods identify a node by its position in the
+ * preference list of the lesson's key. Positions 1 to N are the owners, followed by the fallbacks
+ * and then by the nodes that have not joined yet.
  */
 public class LessonCluster {
 
@@ -66,10 +69,16 @@ public class LessonCluster {
     final SimCluster cluster;
     final List<Integer> order;
     final SimClusterRecorder recorder;
-    private final LessonClient client;
+    private final Key key;
+    private final Map<String, LessonClient> clients = new HashMap<>();
     private final QuorumMode mode;
     private final long beganNanos;
-    private final List<MessageLabel> answers = new ArrayList<>();
+    private final List<Answer> answers = new ArrayList<>();
+
+    /** The client that sends the script's next request. */
+    private LessonClient client;
+
+    record Answer(String client, MessageLabel words) {}
 
     /**
      * The maximum time to wait for an event that may not happen, because a visitor has changed the
@@ -83,7 +92,7 @@ public class LessonCluster {
      */
     LessonCluster(LessonSetup setup, LessonRunOverrides overrides) {
         SimClusterSpec spec = setup.spec();
-        Key key = Key.utf8(setup.key());
+        key = Key.utf8(setup.key());
         cluster =
                 new SimCluster(
                         new SimulationPlan(SEED, spec, List.of()),
@@ -109,7 +118,7 @@ public class LessonCluster {
                         VisitorActionRunner.keys(List.of(key), overrides.actions()),
                         setup.topics());
         mode = overrides.mode(true, true);
-        client = new LessonClient(cluster, recorder, key);
+        client = clientNamed(ClientObservations.UNNAMED);
         beganNanos = cluster.loop.nowNanos();
         cluster.setListener(recorder);
         recorder.sample();
@@ -172,11 +181,11 @@ public class LessonCluster {
     }
 
     String answer() {
-        return answers.isEmpty() ? "" : answers.getLast().label();
+        return answers.isEmpty() ? "" : answers.getLast().words().label();
     }
 
-    /** Returns the answers that the script's client has got so far. */
-    List<MessageLabel> answers() {
+    /** Returns the answers that the script's clients have got so far. */
+    List<Answer> answers() {
         return answers;
     }
 
@@ -227,6 +236,19 @@ public class LessonCluster {
 
     // ---- clients
 
+    /**
+     * Lets the client with this name send the following requests. Each client remembers its own
+     * last read.
+     */
+    LessonCluster as(String name) {
+        client = clientNamed(name);
+        return this;
+    }
+
+    private LessonClient clientNamed(String name) {
+        return clients.computeIfAbsent(name, _ -> new LessonClient(name, cluster, recorder, key));
+    }
+
     /** Writes a value, and waits until all messages about it have arrived. */
     public void put(int at, String value) {
         putUntilAnswered(at, value);
@@ -258,7 +280,9 @@ public class LessonCluster {
      * answer.
      */
     void beginPutIfUnchanged(int at, String value) {
-        client.putIfUnchanged(coordinator(at), value, answers::add);
+        String name = client.name;
+        client.putIfUnchanged(
+                coordinator(at), value, label -> answers.add(new Answer(name, label)));
     }
 
     /** Reads the key in strict mode, and waits until all messages about it have arrived. */
@@ -290,10 +314,11 @@ public class LessonCluster {
     }
 
     private void sendAndWait(Consumer<Consumer<MessageLabel>> question) {
+        String name = client.name;
         boolean[] waiting = {true};
         question.accept(label -> {
             waiting[0] = false;
-            answers.add(label);
+            answers.add(new Answer(name, label));
         });
         await(() -> !waiting[0]);
     }
@@ -386,10 +411,13 @@ public class LessonCluster {
         return IntStream.rangeClosed(1, owns()).allMatch(place -> holds(place, value));
     }
 
-    /** Whether W owners have a ballot, or a proposal that is not cleared. */
-    boolean quorumHolds(HiddenKey role) {
+    /**
+     * Whether W owners have a ballot, or a proposal that is not cleared, from the node at this
+     * position.
+     */
+    boolean quorumHolds(HiddenKey role, int writer) {
         return IntStream.rangeClosed(1, owns())
-                        .filter(place -> recorder.holds(node(place).index, role))
+                        .filter(place -> recorder.holds(node(place).index, role, node(writer).id))
                         .count()
                 >= cluster.spec.w();
     }

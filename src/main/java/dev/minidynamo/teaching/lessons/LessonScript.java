@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.Recording;
@@ -67,6 +68,8 @@ public final class LessonScript extends LessonCluster {
 
     private String question = "";
     private List<String> choices = List.of();
+    private String solution = "";
+    private String race = "";
 
     private LessonScript(
             Lesson lesson,
@@ -147,11 +150,24 @@ public final class LessonScript extends LessonCluster {
         choices = Stream.of(answers).map(this::fillPlaceholders).toList();
     }
 
+    /**
+     * Names the right choice for the current step's question. Placeholders are filled at the end of
+     * the step.
+     */
+    void solution(String choice) {
+        solution = choice;
+    }
+
+    /** Begins a race with the current step. It lasts until the next race begins. */
+    void race(String title) {
+        race = title;
+    }
+
     private void begin(String words, int marks, boolean trees) {
         end();
         maxWaitMillis = baseline == null ? null : baseline.millisOf(steps.size()) + TIMEOUT_MILLIS;
         int from = beginEvent();
-        open = new Recording.Step(words, from, from, marks, trees, "", List.of(), "");
+        open = new Recording.Step(words, from, from, marks, trees);
     }
 
     private int beginEvent() {
@@ -172,10 +188,13 @@ public final class LessonScript extends LessonCluster {
                             open.trees(),
                             question,
                             choices,
+                            fillPlaceholders(solution),
+                            race,
                             ""));
             factsOfSteps.add(facts());
             answerCounts.add(answers().size());
             askVisitor("");
+            solution("");
         }
     }
 
@@ -230,16 +249,19 @@ public final class LessonScript extends LessonCluster {
         return facts;
     }
 
-    private static String aboutClient(MessageLabel answer) {
-        if (answer.equals(MessageLabel.SILENCE)) {
-            return "the client has no answer";
+    private static String aboutClient(Answer answer) {
+        String client =
+                answer.client().equals(ClientObservations.UNNAMED) ? "the client" : answer.client();
+        MessageLabel words = answer.words();
+        if (words.equals(MessageLabel.SILENCE)) {
+            return client + " has no answer";
         }
-        if (answer.equals(MessageLabel.WRITTEN)) {
-            return "the client is told that its write has succeeded";
+        if (words.equals(MessageLabel.WRITTEN)) {
+            return client + " is told that the write has succeeded";
         }
-        return answer.kind().equals(MessageLabel.NO)
-                ? "the client is told that " + answer.text()
-                : "the client has the answer “" + answer.label() + "”";
+        return words.kind().equals(MessageLabel.NO)
+                ? client + " is told that " + words.text()
+                : client + " has the answer “" + words.label() + "”";
     }
 
     private long millisOf(int step) {
@@ -277,6 +299,8 @@ public final class LessonScript extends LessonCluster {
                 step.trees(),
                 "",
                 List.of(),
+                "",
+                step.race(),
                 same.text());
     }
 
@@ -373,6 +397,17 @@ public final class LessonScript extends LessonCluster {
             runToEnd(overrides.endMillis());
         }
         String all = baseline == null ? text : OVER + inTheEnd(baseline.factsOfSteps.getLast());
-        steps.add(new Recording.Step(all, from, recorder.lastEvent()));
+        steps.add(
+                new Recording.Step(
+                        all,
+                        from,
+                        recorder.lastEvent(),
+                        Recording.Step.ALL_MARKS,
+                        false,
+                        "",
+                        List.of(),
+                        "",
+                        race,
+                        ""));
     }
 }

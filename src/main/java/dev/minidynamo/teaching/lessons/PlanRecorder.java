@@ -14,6 +14,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientHistory;
@@ -311,7 +312,10 @@ public final class PlanRecorder implements SimClients.Invoker {
         }
         MessageLabel label = labelOf(request, key);
         return recorder.onClientRequest(
-                request.node(), key, condition == null ? label : label.withCondition());
+                ClientObservations.UNNAMED,
+                request.node(),
+                key,
+                condition == null ? label : label.withCondition());
     }
 
     private final class ConditionalClientRecorder implements SimConditionalClient.Observer {

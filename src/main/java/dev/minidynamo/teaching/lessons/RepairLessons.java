@@ -35,6 +35,7 @@ final class RepairLessons {
                 "A client reads. {1} compares the answers and returns the newest one: {answer}.");
         script.askVisitor(
                 "{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
+        script.solution("{answer}");
         script.get(1);
         script.step(
                 "{1} has seen that the copy on {3} is old, and sends {3} the new value. This is"
@@ -81,6 +82,7 @@ final class RepairLessons {
         script.askVisitor(
                 "The roots differ. What should {3} do next?",
                 "Fetch all keys", "Compare the hashes below");
+        script.solution("Compare the hashes below");
         script.await(() -> script.comparedUpTo(1));
         script.trees("{3} continues only below this hash. Again, one of 128 hashes differs.");
         script.await(() -> script.comparedUpTo(2));
@@ -132,6 +134,7 @@ final class RepairLessons {
         script.askVisitor(
                 "{3} has soup, the other nodes have a tombstone. Which one wins?",
                 "soup", "The tombstone");
+        script.solution("The tombstone");
         script.deliverHints(true);
         script.await(() -> script.holds(3, "deleted") && !script.hasHints());
         script.settle();
@@ -165,27 +168,29 @@ final class RepairLessons {
         script.step(
                 "Ann adds milk through {1}. Neither of the other owners can be reached, so {4}"
                         + " takes the write in place of one of them.");
-        script.put(1, "milk");
+        script.as("Ann").put(1, "milk");
         script.step("On the other side, Bob adds bread through {2}. He cannot see the milk.");
-        script.put(2, "bread");
+        script.as("Bob").put(2, "bread");
         script.step(
                 "The network works again. The versions show that neither write is based on the"
                         + " other, so the owners keep both values.");
         script.askVisitor(
-                "One side has milk, the other has bread. What is in the cart now?",
+                "One side has milk, the other has bread. What is in the cart once the network works"
+                        + " again?",
                 "milk",
                 "bread",
                 "Both");
+        script.solution("Both");
         split(script, false);
         script.await(() -> script.holdAll("milk + bread") && !script.hasHints());
         script.settle();
         script.step(
-                "A read returns both values. It also returns a context, which says which versions"
-                        + " the client has seen.");
-        script.get(3);
+                "Ann reads the cart, and gets both values. She also gets a context, which says"
+                        + " which versions she has seen.");
+        script.as("Ann").get(3);
         script.settle();
         script.step(
-                "The shop merges the two carts and writes the result with this context. So the new"
+                "Ann's app merges the two carts and writes the result with this context. So the new"
                         + " value replaces both.");
         script.merge(3, "milk,bread");
         script.await(() -> script.holdAll("milk,bread"));
@@ -220,30 +225,32 @@ final class RepairLessons {
         script.step(
                 "This is Figure 3 of the paper. {1} takes the first write of a cart, D1, and sets"
                         + " its counter to 1. The counters of all nodes form a vector clock.");
-        script.put(1, "D1");
+        script.as("Ann").put(1, "D1");
         script.step(
-                "A client reads D1 and writes D2, again through {1}. The counter is now 2, which"
+                "Ann reads D1 and writes D2, again through {1}. The counter is now 2, which"
                         + " shows that D2 is based on D1. So D2 replaces D1.");
         script.get(1);
         script.settle();
         script.merge(1, "D2");
         script.step(
-                "Two clients read D2. Then the link between {2} and {3} is cut, and the first"
-                        + " client writes D3 through {2}.");
-        script.get(1);
+                "Ann and Bob both read D2. Then the link between {2} and {3} is cut, and Ann writes"
+                        + " D3 through {2}.");
+        script.as("Bob").get(1);
+        script.settle();
+        script.as("Ann").get(1);
         script.settle();
         script.cut(2, 3, true);
         script.merge(2, "D3");
         script.step(
-                "The second client writes D4 through {3}. D3 and D4 each have a counter that the"
+                "Bob writes D4 through {3}. D3 and D4 each have a counter that the"
                         + " other lacks, so neither is based on the other.");
         script.askVisitor(
-                "The second client has read only D2, and now writes D4. Which value replaces the"
-                        + " other?",
+                "Bob has read only D2, and now writes D4. Which value replaces the other?",
                 "D3",
                 "D4",
                 "Neither");
-        script.merge(3, "D4");
+        script.solution("Neither");
+        script.as("Bob").merge(3, "D4");
         script.step(
                 "All nodes can reach each other again. Neither D3 nor D4 replaces the other, so the"
                         + " nodes keep both.");
@@ -251,9 +258,8 @@ final class RepairLessons {
         script.await(() -> script.holdAll("D3 + D4") && !script.hasHints());
         script.settle();
         script.step(
-                "A client reads both and writes D5. It includes both counters, so it replaces"
-                        + " both.");
-        script.get(1);
+                "Ann reads both and writes D5. It includes both counters, so it replaces both.");
+        script.as("Ann").get(1);
         script.settle();
         script.merge(1, "D5");
         script.await(() -> script.holdAll("D5"));

@@ -85,6 +85,7 @@ final class SlowNodeLesson {
                 "What changes if two of three answers are enough for a read?",
                 "Nothing: the slowest reads take as long",
                 "No read waits for the slow node");
+        script.solution("No read waits for the slow node");
     }
 
     private static String millis(long nanos) {

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork.Links;
@@ -151,7 +152,12 @@ final class VisitorActionRunner {
 
     private Runnable request(VisitorAction visitorAction) {
         SimNode node = node(visitorAction, 1);
-        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(visitorAction.word(2)));
+        LessonClient client =
+                new LessonClient(
+                        ClientObservations.UNNAMED,
+                        cluster,
+                        recorder,
+                        Key.utf8(visitorAction.word(2)));
         boolean puts = visitorAction.word(0).equals("put");
         String value = puts ? visitorAction.word(3) : "";
         boolean strict =

@@ -5,13 +5,22 @@ import java.util.List;
 /** The requests of all clients, and the contradictions between their answers. */
 public record ClientObservations(List<Request> requests, List<Contradiction> contradictions) {
 
+    /** Only lessons with several clients give them names. */
+    public static final String UNNAMED = "";
+
     /**
      * A client's request.
      *
      * @param question the index of the request among the recorded messages
      * @param answer the index of the answer among the same messages, or {@link Recording#NEVER}
+     * @param client the name of the client, such as "Ann", or {@link #UNNAMED}
      */
-    public record Request(int question, int answer) {}
+    public record Request(int question, int answer, String client) {
+
+        public Request(int question, int answer) {
+            this(question, answer, UNNAMED);
+        }
+    }
 
     /**
      * An answer that contradicts an earlier request: a single copy of the key could not have given

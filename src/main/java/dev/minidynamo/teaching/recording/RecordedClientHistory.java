@@ -35,6 +35,7 @@ public final class RecordedClientHistory {
     public final class Request implements LinearizabilityChecker.Timed {
 
         public final int node;
+        final String client;
         private final int index = requests.size();
         private final Key key;
         private final MessageLabel requestLabel;
@@ -44,7 +45,8 @@ public final class RecordedClientHistory {
         private MessageLabel answerLabel = MessageLabel.SILENCE;
         private long ended;
 
-        private Request(int node, Key key, MessageLabel requestLabel, int question) {
+        private Request(String client, int node, Key key, MessageLabel requestLabel, int question) {
+            this.client = client;
             this.node = node;
             this.key = key;
             this.requestLabel = requestLabel;
@@ -92,7 +94,11 @@ public final class RecordedClientHistory {
     }
 
     public Request onRequest(int node, Key key, MessageLabel label, int question) {
-        Request request = new Request(node, key, label, question);
+        return onRequest(ClientObservations.UNNAMED, node, key, label, question);
+    }
+
+    Request onRequest(String client, int node, Key key, MessageLabel label, int question) {
+        Request request = new Request(client, node, key, label, question);
         requests.add(request);
         return request;
     }
@@ -136,7 +142,8 @@ public final class RecordedClientHistory {
         return new ClientObservations(
                 requests.stream()
                         .map(request ->
-                                new ClientObservations.Request(request.question, request.answer))
+                                new ClientObservations.Request(
+                                        request.question, request.answer, request.client))
                         .toList(),
                 found.values().stream().map(this::describe).toList());
     }

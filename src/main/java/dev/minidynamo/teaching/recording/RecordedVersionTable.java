@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +63,7 @@ public final class RecordedVersionTable {
     private final Map<Version, Cell> proposals = new HashMap<>();
 
     /** What tells the cells of hidden keys apart from others with the same version. */
-    private record Hidden(String label, boolean cleared) {}
+    private record Hidden(Key key, String label, boolean cleared) {}
 
     /**
      * The identity of a copy. It includes the siblings, because two nodes can hold different
@@ -71,6 +73,15 @@ public final class RecordedVersionTable {
 
         boolean hasSeen(Version write) {
             return siblings == null ? !write.isNewerThan(version) : siblings.hasSeen(write);
+        }
+
+        /** Returns the hidden key if this copy is a ballot; otherwise null. */
+        @Nullable Key ballotKey() {
+            return hidden != null
+                            && !hidden.cleared
+                            && HiddenKey.roleOf(hidden.key) == HiddenKey.BALLOT
+                    ? hidden.key
+                    : null;
         }
 
         /** Returns the writes that the copy names. */
@@ -117,7 +128,9 @@ public final class RecordedVersionTable {
     private int numberOfHidden(Key key, Version version, @Nullable Cell cell) {
         Hidden hidden =
                 new Hidden(
-                        HiddenCellText.label(key, version, cell), cell instanceof Cell.Tombstone);
+                        key,
+                        HiddenCellText.label(key, version, cell),
+                        cell instanceof Cell.Tombstone);
         return numberOf(new Copy(version, null, hidden));
     }
 
@@ -256,7 +269,23 @@ public final class RecordedVersionTable {
                 copy.hidden == null ? label.equals("deleted") : copy.hidden.cleared,
                 copy.version.writer().value(),
                 (int) writes.stream().filter(copy::hasSeen).count(),
-                copy.siblings == null ? "" : clock(copy.siblings, writes));
+                copy.siblings == null ? "" : clock(copy.siblings, writes),
+                ballotNumber(copy));
+    }
+
+    /**
+     * A ballot is a version, which is too long to show. Its number keeps the order of the versions.
+     */
+    private int ballotNumber(Copy copy) {
+        Key key = copy.ballotKey();
+        return key == null
+                ? 0
+                : (int)
+                        copies.stream()
+                                .filter(other ->
+                                        Objects.equals(key, other.ballotKey())
+                                                && copy.hasSeen(other.version))
+                                .count();
     }
 
     /** Returns the vector clock of a copy as in the paper, such as "n1 2, n3 1". */

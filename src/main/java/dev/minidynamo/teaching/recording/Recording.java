@@ -99,8 +99,11 @@ public record Recording(
      * @param rank the number of recorded writes that this version has seen; of two versions of a
      *     key, the one with the lower rank is out of date
      * @param clock the vector clock, such as "n1 2, n3 1"; empty if the key has none
+     * @param ballot for a ballot, its number among the recorded ballots of its key, from 1 for the
+     *     lowest; otherwise 0
      */
-    public record Version(String value, boolean deleted, String writer, int rank, String clock) {}
+    public record Version(
+            String value, boolean deleted, String writer, int rank, String clock, int ballot) {}
 
     public record Event(long micros, int ring, List<Integer> states, List<String> texts) {}
 
@@ -135,6 +138,9 @@ public record Recording(
      *     its first owner, and so on
      * @param question the question that the viewer answers before the step is shown, with {@code
      *     choices} as possible answers; empty if there is none
+     * @param solution the choice that is right
+     * @param race the title of the race between clients to which the step belongs. The page draws
+     *     the requests of this race instead of the ring. Empty if there is no race
      * @param usually what the step says in the unchanged lesson, if the viewer's changes of the
      *     lesson have made this wrong; otherwise empty
      */
@@ -146,13 +152,19 @@ public record Recording(
             boolean trees,
             String question,
             List<String> choices,
+            String solution,
+            String race,
             String usually) {
 
         /** The value of {@code marks} that marks the key and all its owners. */
         public static final int ALL_MARKS = 99;
 
         public Step(String text, int from, int to) {
-            this(text, from, to, ALL_MARKS, false, "", List.of(), "");
+            this(text, from, to, ALL_MARKS, false);
+        }
+
+        public Step(String text, int from, int to, int marks, boolean trees) {
+            this(text, from, to, marks, trees, "", List.of(), "", "", "");
         }
     }
 }

@@ -60,6 +60,9 @@ public class SimClusterRecorder implements SimClusterListener {
     /** The arrival times of the messages in transit, by their index in {@link #messages}. */
     private final Map<Integer, Long> underWay = new LinkedHashMap<>();
 
+    /** The clients to which answers go, by the index of the answer in {@link #messages}. */
+    private final Map<Integer, String> answeredClients = new LinkedHashMap<>();
+
     private final List<String> sentences = new ArrayList<>();
     private final MerkleWalkRecorder trees;
     private List<RecordedNodeState> shown = List.of();
@@ -142,12 +145,18 @@ public class SimClusterRecorder implements SimClusterListener {
      * Records a client's request that has just reached a node. The page shows it as sent one event
      * earlier.
      */
-    public RecordedClientHistory.Request onClientRequest(int node, Key key, MessageLabel label) {
+    public RecordedClientHistory.Request onClientRequest(
+            String client, int node, Key key, MessageLabel label) {
         clientsWaiting++;
         int event = current();
         messages.add(label.message(Recording.CLIENT, node, Math.max(0, event - 1), event));
-        sentences.add("a client to " + names.get(node) + ": " + label.text());
-        return clientHistory.onRequest(node, key, label, messages.size() - 1);
+        sentences.add(
+                (client.isEmpty() ? "a client" : client)
+                        + " to "
+                        + names.get(node)
+                        + ": "
+                        + label.text());
+        return clientHistory.onRequest(client, node, key, label, messages.size() - 1);
     }
 
     public void onClientAnswer(RecordedClientHistory.Request request, RecordedClientResult answer) {
@@ -159,10 +168,12 @@ public class SimClusterRecorder implements SimClusterListener {
         clientHistory.onAnswer(request, answer, messages.size() - 1);
         cluster.loop.at(arrives, () -> {}); // so that look() runs at the arrival
         String name = names.get(request.node);
+        String client = request.client.isEmpty() ? "the client" : request.client;
+        answeredClients.put(messages.size() - 1, client);
         sentences.add(
                 silence
-                        ? "the client gets no answer from " + name
-                        : name + " to the client: " + label.text());
+                        ? client + " gets no answer from " + name
+                        : name + " to " + client + ": " + label.text());
     }
 
     /** Records a sentence about an action from outside, such as a node being killed. */
@@ -199,11 +210,14 @@ public class SimClusterRecorder implements SimClusterListener {
                 : versions.labelOf(held).equals(value);
     }
 
-    /** Whether a node has a ballot, or a proposal that is not cleared, for the first key. */
-    public boolean holds(int node, HiddenKey role) {
+    /**
+     * Whether a node has a ballot of {@code writer}, or a proposal that is not cleared, for the
+     * first key.
+     */
+    public boolean holds(int node, HiddenKey role, NodeId writer) {
         Node running = cluster.nodes.get(node).node();
         IndexEntry entry = running == null ? null : running.store().entry(role.of(keys.getFirst()));
-        return entry != null && !entry.tombstone();
+        return entry != null && !entry.tombstone() && entry.version().writer().equals(writer);
     }
 
     /** Describes the visible state of all nodes in sentences. */
@@ -286,14 +300,14 @@ public class SimClusterRecorder implements SimClusterListener {
         messages.set(place, message);
         if (!message.text().equals(MessageLabel.SILENCE.text())) {
             String what = " gets “" + message.text() + "” from ";
-            sentences.add(nameOf(message.to()) + what + nameOf(message.from()));
+            String receiver =
+                    message.to() == Recording.CLIENT
+                            ? answeredClients.get(place)
+                            : names.get(message.to());
+            sentences.add(receiver + what + names.get(message.from()));
         }
         moved = true;
         return true;
-    }
-
-    private String nameOf(int place) {
-        return place == Recording.CLIENT ? "the client" : names.get(place);
     }
 
     private void add(long now, int ring, List<RecordedNodeState> seen) {

@@ -138,7 +138,7 @@ public final class ReplayRecordingBuilder {
         end(event - 1, "");
         int from = Math.max(0, event - 1);
         int marks = keys.isEmpty() ? 0 : Recording.Step.ALL_MARKS;
-        steps.add(new Recording.Step(text, from, event, marks, false, "", List.of(), ""));
+        steps.add(new Recording.Step(text, from, event, marks, false));
         scenes.add(
                 new Replay.Scene(key == null ? -1 : keys.indexOf(key), request, beginsLatestFault));
     }
@@ -153,10 +153,7 @@ public final class ReplayRecordingBuilder {
                             last.from(),
                             Math.max(last.to(), event),
                             last.marks(),
-                            false,
-                            "",
-                            List.of(),
-                            ""));
+                            false));
         }
     }
 }

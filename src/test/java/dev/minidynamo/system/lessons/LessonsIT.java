@@ -173,12 +173,45 @@ class LessonsIT {
         Locator tags = page.locator(".chip-hidden");
         seen(tags.getByText("proposal: Ann").first()).isVisible();
         seen(page.locator("#key option")).hasCount(1);
+        seen(page.locator(".lane[data-client=Bob]")).containsText("waits");
+        seen(page.locator(".band, .order")).hasCount(0);
 
         page.keyboard().press("ArrowRight");
 
-        seen(page.locator("#told")).containsText("Bob → 412");
+        seen(page.locator(".lane[data-client=Ann]")).containsText("✓ booked");
+        seen(page.locator(".lane[data-client=Bob]")).containsText("412");
+        seen(page.locator(".client[data-client=Ann] .heard")).hasText("done");
+        seen(page.locator(".client[data-client=Bob] .heard")).hasText("412");
+        seen(page.locator(".tally")).containsText("3 of 3 nodes have accepted ballot 1");
         seen(tags).hasCount(3);
-        seen(tags.getByText("ballot by")).hasCount(3);
+        seen(tags.getByText("ballot 1 by")).hasCount(3);
+    }
+
+    @Test
+    void aQuizSaysWhetherTheGuessWasRight() {
+        Page page = open("?lesson=last-seat&step=1");
+        Locator guess = page.locator("#guess");
+        seen(page.locator(".chip-copy").getByText("free")).hasCount(3);
+        guess.getByText("Both").click();
+        seen(guess).hasText("Your guess: Both. ✓ Right.");
+        page.keyboard().press("ArrowRight");
+        page.keyboard().press("ArrowRight");
+        guess.getByText("Ann").click();
+        seen(guess).hasText("Your guess: Ann. ✕ The right answer is “Bob”.");
+    }
+
+    @Test
+    void theLegendCoversNeitherTheSentenceNorThePicture() {
+        Page page = open("?lesson=last-seat&step=5");
+        page.setViewportSize(1366, 680);
+        page.locator("#log[open] summary").click();
+        page.getByText("Legend").click();
+        for (String part : List.of("#sentence", "#stage")) {
+            BoundingBox box = page.locator(part).boundingBox();
+            assertThat(box.y + box.height)
+                    .as(part)
+                    .isLessThanOrEqualTo(page.locator("#legend").boundingBox().y);
+        }
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.Map;
 @Execution(ExecutionMode.CONCURRENT)
 class LastSeatLessonTest {
 
-    private static final String FREED_AND_READ = "free: done, ?: free, ?: free";
+    private static final String FREED_AND_READ = "free: done, Ann ?: free, Bob ?: free";
 
     private Recording recording;
 
@@ -34,8 +34,10 @@ class LastSeatLessonTest {
         String annsNode = recording.nodes().get(owners.get(0));
         String bobsNode = recording.nodes().get(owners.get(1));
 
-        assertStep(4, annsNode + " first stores a ballot", "", "free");
-        assertThat(held(4, 1)).hasSizeGreaterThanOrEqualTo(w).containsOnly("ballot by " + annsNode);
+        assertStep(4, annsNode + " opens ballot 1", FREED_AND_READ, "free");
+        assertThat(held(4, 1))
+                .hasSizeGreaterThanOrEqualTo(w)
+                .containsOnly("1: ballot by " + annsNode);
         assertThat(held(4, 2)).isEmpty();
         assertStep(5, "as a proposal", "", "free");
         assertThat(held(5, 2)).hasSizeGreaterThanOrEqualTo(w).containsOnly("proposal: Ann");
@@ -46,18 +48,20 @@ class LastSeatLessonTest {
                                 && message.label().equals("ballot?")
                                 && message.sent() <= recording.steps().get(5).to());
         assertStep(6, "he gets the status 412", "Ann: done, Bob: 412", "Ann");
-        assertThat(held(6, 1)).containsOnly("ballot by " + annsNode);
+        assertThat(held(6, 1)).containsOnly("1: ballot by " + annsNode);
         assertThat(held(6, 2)).containsOnly("cleared proposal");
 
         assertStep(7, "Ann gets no answer", FREED_AND_READ + ", Ann: silence", "free");
-        assertThat(held(7, 2)).contains("proposal: Ann");
-        if (w != 2) {
-            assertStep(8, "Bob is refused until", "Bob: no, Bob: 412", "Ann");
-        } else {
-            assertStep(8, bobsNode + " finishes it", "Bob: 412", "Ann", "free");
-        }
-        assertThat(held(8, 1)).contains("ballot by " + bobsNode);
-        assertStep(9, "finds her own name", "Ann: 412, ?: Ann", "Ann");
+        assertThat(held(7, 1)).containsOnly("2: ballot by " + annsNode);
+        assertThat(held(7, 2)).filteredOn("proposal: Ann"::equals).hasSizeGreaterThanOrEqualTo(w);
+        assertStep(8, bobsNode + " takes over with ballot 3", w == 2 ? "" : "Bob: no", "free");
+        assertThat(held(8, 1))
+                .filteredOn(("3: ballot by " + bobsNode)::equals)
+                .hasSizeGreaterThanOrEqualTo(w);
+        assertThat(held(8, 2))
+                .contains("proposal: " + recording.steps().get(8).solution())
+                .doesNotContain("proposal: Bob");
+        assertStep(9, "reads her own name", "Bob: 412, Ann ?: Ann", "Ann");
         assertThat(recording.told().contradictions()).isEmpty();
         assertThat(recording.messages())
                 .extracting(Recording.Message::label)
@@ -70,8 +74,8 @@ class LastSeatLessonTest {
     void quorumsThatNeedNotOverlapAllowNoCondition(int r, int w) {
         recordDoubleBookings(r, w);
 
-        assertThat(recording.steps().get(2).text()).doesNotContain("R + W > N");
-        assertStep(4, "Both writes are refused", "Ann: no, Bob: no", "free");
+        assertThat(recording.steps().get(1).text()).doesNotContain("R + W > N");
+        assertStep(4, "Both writes are refused", FREED_AND_READ + ", Ann: no, Bob: no", "free");
     }
 
     @ParameterizedTest
@@ -88,18 +92,37 @@ class LastSeatLessonTest {
                             Map.of("lesson", List.of("last-seat"), "do", List.of(kill)));
 
             String answers = answers(4) + answers(5) + answers(6);
-            assertThat(answers).as(kill).doesNotMatch(".*done.*done.*");
+            assertThat(answers).as(kill).doesNotMatch("(.*(Ann|Bob): done){2}.*");
             if (recording.steps().get(6).text().contains("Ann succeeds")) {
-                assertThat(answers).as(kill).isEqualTo("Ann: done, Bob: 412");
+                assertThat(answers).as(kill).endsWith("Ann: done, Bob: 412");
             }
         }
     }
 
     private void recordDoubleBookings(int r, int w) {
         recording = LessonCatalogTest.lesson("last-seat", Map.of("r", r, "w", w));
-        assertStep(1, "both writes succeed", "?: free, ?: free, Ann: done, Bob: done", "Bob");
-        assertStep(2, "both succeed again", FREED_AND_READ + ", Ann: done, Bob: done", "Bob");
-        assertStep(3, "free again", FREED_AND_READ, "free");
+        assertStep(0, "Both see that it is free", FREED_AND_READ, "free");
+        assertStep(1, "Both succeed", "Ann: done, Bob: done", "Bob");
+        String writes =
+                ", Ann: "
+                        + (w <= 2 ? "done" : "perhaps")
+                        + ", Bob: "
+                        + (w == 1 ? "done" : "perhaps");
+        assertStep(2, "Every such check would pass", FREED_AND_READ + writes, "Ann", "Bob");
+        assertThat(held(2, 0)).containsExactlyInAnyOrder("Ann", "Ann", "Bob");
+        assertThat(sentences(2))
+                .as("each node takes only one name after the seat is freed")
+                .filteredOn(text -> text.matches("n. holds seat = (Ann|Bob).*"))
+                .hasSize(3);
+        assertStep(3, "read repair spreads it", "Bob ?: Bob", recording.steps().get(3).solution());
+        assertThat(sentences(3)).anyMatch(text -> text.endsWith("yours is old: seat = Bob"));
+    }
+
+    private List<String> sentences(int number) {
+        Recording.Step step = recording.steps().get(number);
+        return recording.events().subList(step.from() + 1, step.to() + 1).stream()
+                .flatMap(event -> event.texts().stream())
+                .toList();
     }
 
     private void assertStep(int step, String says, String answers, String... seats) {
@@ -115,10 +138,12 @@ class LastSeatLessonTest {
         for (ClientObservations.Request request : recording.told().requests()) {
             Recording.Message answer = recording.messages().get(request.answer());
             if (answer.sent() > step.from() && answer.sent() <= step.to()) {
-                answers.add(
-                        recording.messages().get(request.question()).label()
-                                + ": "
-                                + answer.label());
+                String label = recording.messages().get(request.question()).label();
+                String asked =
+                        label.equals(request.client())
+                                ? label
+                                : (request.client() + " " + label).strip();
+                answers.add(asked + ": " + answer.label());
             }
         }
         return String.join(", ", answers);
@@ -129,7 +154,8 @@ class LastSeatLessonTest {
         return recording.events().get(recording.steps().get(step).to()).states().stream()
                 .map(state -> recording.states().get(state).copyOf(key))
                 .filter(copy -> copy != RecordedNodeState.NOTHING)
-                .map(copy -> recording.versions().get(copy).value())
+                .map(recording.versions()::get)
+                .map(copy -> (copy.ballot() > 0 ? copy.ballot() + ": " : "") + copy.value())
                 .toList();
     }
 }

@@ -1,0 +1,34 @@
+// Where the nodes and the clients stand: within the ring, or below the lanes of a race.
+import { CENTRE, at } from "./svg.js";
+
+export const RACE_SIZE = { width: 900, height: 740 };
+
+// The nodes are in the order of the key's preference list, so that each client stands beside its coordinator.
+const RACE = {
+  nodes: [{ x: 290, y: 505, r: 72 }, { x: 610, y: 505, r: 72 }, { x: 450, y: 320, r: 72, tagsBeside: true }],
+  clients: [{ x: 84, y: 505, r: 50 }, { x: 816, y: 505, r: 50 }],
+  unnamed: { x: 200, y: 320, r: 40 },
+};
+
+// The middle of the ring has room for two clients. Beside them, a visitor's requests come from a corner.
+const RING = {
+  clients: [{ x: CENTRE, y: CENTRE - 35, r: 36 }, { x: CENTRE, y: CENTRE + 35, r: 36 }],
+  unnamed: { x: 100, y: 50, r: 36 },
+};
+
+/** Whether the picture is that of a race. If a visitor adds a node, it shows the ring instead. */
+export const showsRace = (film) => Boolean(film.steps[0].race) && film.nodes.length === RACE.nodes.length;
+
+/** Returns the centre and the radius of a node. */
+export function placeOf(film, node) {
+  if (showsRace(film)) return RACE.nodes[film.rings[0].orders[0].indexOf(node)];
+  const count = film.nodes.length;
+  return { ...at((360 * node) / count, count > 5 ? 196 : 182), r: count > 6 ? 58 : count > 5 ? 64 : 72 };
+}
+
+/** Returns the centre and the radius of the client with this name, which may be empty. */
+export function placeOfClient(film, name) {
+  if (film.clients.length === 0) return { x: CENTRE, y: CENTRE, r: 36 };
+  const { clients, unnamed } = showsRace(film) ? RACE : RING;
+  return clients[film.clients.indexOf(name)] ?? unnamed;
+}
