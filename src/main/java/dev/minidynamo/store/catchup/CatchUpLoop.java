@@ -286,7 +286,10 @@ final class CatchUpLoop {
         long changes = partitions.changes();
         partitions.saveComplete(() -> {
             checkRoutes();
-            if (changes == partitions.changes() && routes.areKnown()) {
+            if (!routes.areKnown()) {
+                markAllLost(); // A member may have used the old machine during the comparison.
+            }
+            if (changes == partitions.changes()) {
                 node.comparedAll(() -> switchTo(Activity.IDLE));
             } else {
                 switchTo(Activity.IDLE);

@@ -132,6 +132,15 @@ class TwoMachinesUnderOneNameTest {
     }
 
     @Test
+    void theNewMachineWaitsForMembersThatHaveNotSaidWhereTheyLookForIt() {
+        newN2.stopSharingRings();
+
+        newN2.startWithFile(n1, newN2, n3, n4);
+
+        assertThat(story.happens(newN2::hasCaughtUp, seconds(2))).isFalse();
+    }
+
+    @Test
     void theNewMachineComparesEverythingAgainIfAMemberReturnsWithTheOldAddress() {
         n1.stop();
         startWithNewFile(n3, n4, newN2);
