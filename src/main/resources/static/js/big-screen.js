@@ -1,5 +1,6 @@
 // Keeps the big screen up to date. Without this file it still works, by forms and reloads.
 import { on } from "./bus.js";
+import { startClicker } from "./clicker.js";
 import { startConsole } from "./console.js";
 import { startForms } from "./forms.js";
 import { keyName } from "./key-names.js";
@@ -16,13 +17,14 @@ const SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4];
 const MIN_ANSWERS = 3;
 
 /** The buttons and links that keys press, by their ids. */
-const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme", o: "switch-ring" };
+const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme", o: "switch-ring", n: "next-step" };
 
 const showsRing = document.body.dataset.show === "ring";
 
 startTheme();
 startForms();
 startConsole();
+startClicker();
 if (showsRing) {
   startRequests();
   startWalk();
@@ -44,7 +46,8 @@ function screenQuery() {
 
 /** @param {{ fragments?: object }} message */
 function adjust({ fragments }) {
-  if (!["headline", "nodes", "answers"].some((id) => id in (fragments ?? {}))) return;
+  if (!["headline", "nodes", "answers", "scenario-step", "scenario-answers"].some((id) => id in (fragments ?? {}))) return;
+  stayWithScenario();
   fitAll();
   announce();
 }
@@ -59,6 +62,16 @@ function followLastRequest(form) {
     document.getElementById("switch-ring").search = showsRing ? "" : "show=ring";
   }
   if (form.matches("#console-form, .merge")) followInstead(screenQuery()); // the answer does not wait for the next sample
+}
+
+/** Keeps a running scenario in the address, so that the screen shows its result too. */
+function stayWithScenario() {
+  const { run, state } = document.getElementById("scenario-step").dataset;
+  const address = new URL(location.href);
+  if (state !== "running" || address.searchParams.get("scenario") === run) return;
+  address.searchParams.set("scenario", run);
+  history.replaceState(null, "", address);
+  followInstead(screenQuery());
 }
 
 /** Tells screen readers the newest answer. */

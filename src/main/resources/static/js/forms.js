@@ -2,6 +2,7 @@
 import { tell } from "./bus.js";
 import { confirmFilledKey } from "./console.js";
 import { fetchPart, PATIENCE } from "./part.js";
+import { agreed } from "./question.js";
 import { informed } from "./stream.js";
 import { toast, whileWaiting } from "./toast.js";
 
@@ -39,12 +40,15 @@ async function send(event, form, how) {
   event.preventDefault();
   if (busy.has(form)) return;
   const body = new URLSearchParams(new FormData(form, event.submitter));
-  if (stopsWrites(confirm, body) && !(await confirmed(button))) return;
+  const endsScenario = document.getElementById("abort-scenario"); // the dashboard then asks about both
+  if (!endsScenario && stopsWrites(confirm, body) && !(await confirmed(button))) return;
   busy.add(form);
   button.setAttribute("aria-disabled", "true"); // not disabled, which would take the focus from it
   try {
     if (!(await confirmFilledKey(body))) return;
-    await whileWaiting(how(form, body, button.getAttribute("formaction") ?? form.getAttribute("action")));
+    const action = button.getAttribute("formaction") ?? form.getAttribute("action");
+    const question = await whileWaiting(how(form, body, action, { "X-Ask-First": "true" }));
+    if (question && (await agreed(question))) await whileWaiting(how(form, body, action));
   } catch (error) {
     const late = error.name === "TimeoutError";
     toast(late ? "No answer in time. The action may still take effect." : "The dashboard does not answer.", false);
@@ -71,14 +75,15 @@ function confirmed(button) {
   });
 }
 
-async function act(form, body, action) {
+async function act(form, body, action, headers) {
   const answer = await fetch(action, {
     method: "POST",
     body,
-    headers: { Accept: "application/json" },
+    headers: { Accept: "application/json", ...headers },
     signal: AbortSignal.timeout("slow" in form.dataset ? 4 * PATIENCE : PATIENCE), // a process starts
   });
   const told = await answer.json().catch(() => ({}));
+  if (told.question) return told.question;
   if (!answer.ok || !form.dataset.quiet) toast(told.detail ?? `Status ${answer.status}`, answer.ok);
   tell("acted", form);
   if (answer.ok && form.dataset.then) await fetchPart(`${form.dataset.then}`, `${form.dataset.then}-result`);

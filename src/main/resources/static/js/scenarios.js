@@ -1,12 +1,14 @@
 // Tells the stream which scenario the page shows, and keeps the focus on its buttons.
 import { on } from "./bus.js";
+import { startClicker } from "./clicker.js";
+import { keep, recall } from "./storage.js";
 import { followAlso } from "./stream.js";
 
 /** The scenario whose button Run was pressed last. */
 let requested = "";
 
 /** A speaker who waits before each step does so in the next scenario too. */
-let waits = false;
+const WAITS = "scenario-waits";
 
 /** Whether the focus is to follow, because the pressed button or link is about to disappear. */
 let leading = false;
@@ -17,7 +19,9 @@ export function startScenarios() {
   if (name !== null) show(name);
   const panel = document.getElementById("scenarios");
   panel.addEventListener("click", choose);
-  panel.addEventListener("change", ({ target }) => (waits = target.checked));
+  panel.addEventListener("change", ({ target }) => keep(WAITS, String(target.checked)));
+  restoreWait();
+  startClicker();
   panel.addEventListener("submit", ({ submitter }) => {
     requested = submitter?.dataset.run ?? "";
     leading = true;
@@ -45,12 +49,16 @@ function choose(event) {
   show(link.dataset.scenario);
 }
 
+function restoreWait() {
+  const wait = document.querySelector(".wait input");
+  if (wait && recall(WAITS)) wait.checked = recall(WAITS) === "true";
+}
+
 /** Every page shows a running scenario, wherever it was started, and stays with it to show its result. */
 function followRun() {
   const story = document.getElementById("story");
   if (story?.dataset.state === "running") show(story.dataset.run);
-  const wait = document.querySelector(".wait input");
-  if (wait) wait.checked ||= waits;
+  restoreWait();
   const focused = document.activeElement;
   if (!leading || (focused !== document.body && focused !== story)) return;
   const next = document.querySelector("#next-step:enabled") ?? story ?? document.querySelector(".scenario-list [aria-current]");

@@ -34,7 +34,7 @@ function walk() {
     const { owner } = stripe.dataset;
     appear(stripe, i * step);
     if (!owner) continue;
-    move({ from, to: owner, cause: "walk", label: walkedKey }, i * step);
+    move({ from, to: owner, cause: "walk", label: document.querySelector("#key-mark .key-name").textContent }, i * step);
     appear(document.querySelector(`.held[data-node="${CSS.escape(owner)}"] .order`), (i + 2) * step);
   }
 }

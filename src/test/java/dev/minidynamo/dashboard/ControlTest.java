@@ -271,12 +271,45 @@ class ControlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void aPageAsksBeforeAControlEndsAScenarioAndAScriptDoesNot() throws Exception {
+        String run = "/control/scenarios/cold-keys";
+        mvc.perform(form(run).param("wait", "true").param("from", "big-screen"))
+                .andExpect(redirectedUrl("../../big-screen?scenario=cold-keys"));
+        for (String control :
+                List.of(
+                        "heal",
+                        "split",
+                        "links?a=n1&b=n2",
+                        "nodes",
+                        "nodes/n1/kill",
+                        "nodes/n1/pause",
+                        "nodes/n1/resume",
+                        "nodes/n1/restart",
+                        "nodes/n1/remove")) {
+            assertThat(body(form("/control/" + control)))
+                    .contains("This ends the scenario", "Cold keys");
+            mvc.perform(post("/control/" + control).header("X-Ask-First", "true").with(OWN))
+                    .andExpect(jsonPath("$.question.title").value("This ends the scenario"));
+        }
+        mvc.perform(post("/control/nodes/n9/kill").with(OWN)).andExpect(status().isNotFound());
+        mvc.perform(get(run)).andExpect(jsonPath("$.state").value("running"));
+
+        // These nodes have no agent that could kill them.
+        mvc.perform(post("/control/nodes/n1/kill").with(OWN)).andExpect(status().isConflict());
+
+        mvc.perform(get(run)).andExpect(jsonPath("$.state").value("aborted"));
+        assertThat(body(get("/?scenario=cold-keys")))
+                .contains(
+                        "Stopped: you tried to kill n1.",
+                        "formaction=\"control/scenarios/cold-keys\"");
+    }
+
+    @Test
     void theFormOfAScenarioLeadsToItsSteps() throws Exception {
         mvc.perform(form("/control/scenarios/read-repair").param("wait", "true"))
                 .andExpect(redirectedUrl("../../?scenario=read-repair"));
         await().untilAsserted(() ->
-                assertThat(body(get("/")))
-                        .contains("Read every key through n1", "Watch:", "Next step"));
+                assertThat(body(get("/"))).contains("Read every key through n1", "Next step"));
         mvc.perform(form("/control/scenarios/read-repair/abort"))
                 .andExpect(redirectedUrl("../../../?scenario=read-repair"));
         await().until(() -> body(get("/?scenario=read-repair")).contains("Aborted."));

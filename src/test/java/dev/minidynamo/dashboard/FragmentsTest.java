@@ -39,10 +39,10 @@ class FragmentsTest extends AbstractDashboardTest {
     /** A fragment that uses a variable which it does not name would differ. */
     @ParameterizedTest
     @CsvSource({
-        "/?key=lunch, page=live&key=lunch&node=n1, 25",
-        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 25",
-        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 8",
-        "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 13",
+        "/?key=lunch, page=live&key=lunch&node=n1, 27",
+        "/?scenario=&keeper=n1&target=n2, page=live&scenario=&keeper=n1&target=n2&node=n1, 27",
+        "/big-screen?key=lunch, page=big-screen&key=lunch&node=n1, 10",
+        "/big-screen?key=lunch&show=ring, page=big-screen&key=lunch&node=n1&show=ring, 15",
         "/keys?import, page=keys, 1",
         "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 5"
     })

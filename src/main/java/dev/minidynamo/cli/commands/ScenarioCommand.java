@@ -30,8 +30,8 @@ public final class ScenarioCommand extends AbstractClientCommand {
         @Override
         public Iterator<String> iterator() {
             String all =
-                    "handoff tombstone cold-keys read-repair durability quorum-loss gray-failure"
-                            + " grow-and-shrink shopping-cart";
+                    "read-repair shopping-cart last-seat quorum-loss cold-keys gray-failure"
+                        + " tombstone durability grow-and-shrink handoff";
             return List.of(all.split(" ")).iterator();
         }
     }
@@ -40,7 +40,10 @@ public final class ScenarioCommand extends AbstractClientCommand {
             index = "0",
             paramLabel = "NAME",
             completionCandidates = Names.class,
-            description = "The name of the scenario: ${COMPLETION-CANDIDATES}.")
+            description =
+                    "The name of the scenario: ${COMPLETION-CANDIDATES}. After last-seat, which"
+                        + " makes conditional writes, no node may return to a version before"
+                        + " 1.3.0.")
     private String name = "";
 
     @Option(

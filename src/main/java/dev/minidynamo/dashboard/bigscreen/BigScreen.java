@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
+import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
@@ -55,14 +56,8 @@ public record BigScreen(
         String headline = new ClusterHeadline(cluster).brief();
         NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         if (key == null) {
-            return new BigScreen(
-                    headline,
-                    "Put a value or switch on Traffic, and this screen follows a key.",
-                    null,
-                    false,
-                    split != null,
-                    sides(cluster, split, node -> new NodeCard(node, null, "", List.of())),
-                    List.of());
+            return withoutKey(
+                    cluster, "Put a value or switch on Traffic, and this screen follows a key.");
         }
         KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
         KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
@@ -74,6 +69,19 @@ public record BigScreen(
                 split != null,
                 sides(cluster, split, node -> card(node, row, copies)),
                 history.about(key));
+    }
+
+    /** Returns a screen with empty cards, and with {@code advice} below its headline. */
+    static BigScreen withoutKey(ClusterSnapshot cluster, String advice) {
+        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
+        return new BigScreen(
+                new ClusterHeadline(cluster).brief(),
+                advice,
+                null,
+                false,
+                split != null,
+                sides(cluster, split, node -> new NodeCard(node, null, "", List.of())),
+                List.of());
     }
 
     private static List<List<NodeCard>> sides(
@@ -115,6 +123,8 @@ public record BigScreen(
 
     /** Returns the key for the console's field, which a key of other clients does not fill. */
     public @Nullable EncodedKey consoleKey() {
-        return chosen && row != null ? row.key() : null;
+        return chosen && row != null && !ScenarioKeyNames.contains(row.key().key())
+                ? row.key()
+                : null;
     }
 }

@@ -16,6 +16,10 @@ import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.TrafficView;
+import dev.minidynamo.dashboard.scenario.ScenarioExchange;
+import dev.minidynamo.dashboard.scenario.ScenarioPanel;
+import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
@@ -57,8 +61,18 @@ public class BigScreenController {
 
     record Nodes(BigScreen screen, List<List<ScreenNode>> sides, String from, boolean readOnly) {}
 
-    /** The parameter {@code show}. With "ring", a large ring takes the place of the cards. */
-    record Layout(@Nullable String show) {
+    /** {@code panel} is null unless the screen shows a run. */
+    record Stage(@Nullable ScenarioPanel panel, String from) {}
+
+    record Exchanges(List<ScenarioExchange> exchanges) {}
+
+    /**
+     * What the address asks for.
+     *
+     * @param show with "ring", a large ring takes the place of the cards
+     * @param scenario the scenario whose result stays on the screen; a running one is always shown
+     */
+    record Layout(@Nullable String show, @Nullable String scenario) {
         boolean showsRing() {
             return "ring".equals(show);
         }
@@ -93,6 +107,7 @@ public class BigScreenController {
     private final FragmentRenderer renderer;
     private final ConsoleService console;
     private final ConsoleHistory history;
+    private final ScenarioService scenarios;
     private final Settings settings;
 
     BigScreenController(
@@ -101,18 +116,20 @@ public class BigScreenController {
             FragmentRenderer renderer,
             ConsoleService console,
             ConsoleHistory history,
+            ScenarioService scenarios,
             Settings settings) {
         this.poller = poller;
         this.hub = hub;
         this.renderer = renderer;
         this.console = console;
         this.history = history;
+        this.scenarios = scenarios;
         this.settings = settings;
     }
 
     @GetMapping("/" + PAGE)
     String page(ConsoleFields form, Layout layout, Model model) {
-        Key key = follow(form);
+        Key key = follow(form, scenarios.panel(layout.scenario()));
         if (key != null && !poller.snapshot().copies().covers(key)) {
             poller.look();
         }
@@ -152,20 +169,40 @@ public class BigScreenController {
     }
 
     private List<Fragment> fragments(Moment moment, ConsoleFields fields, Layout layout) {
-        Key key = follow(fields);
+        ScenarioPanel panel = scenarios.panel(layout.scenario());
+        ScenarioStory story = panel == null ? null : panel.story();
+        Key key = follow(fields, panel);
+        boolean awaitsKey = story != null && key == null;
+        BigScreen screen =
+                awaitsKey
+                        ? BigScreen.withoutKey(moment.snapshot(), "")
+                        : BigScreen.of(moment.snapshot(), key, history);
         List<Fragment> all =
-                new ArrayList<>(cardsAndControls(moment, fields, key, layout.address()));
+                new ArrayList<>(cardsAndControls(moment, fields, screen, layout.address()));
+        all.add(
+                new Fragment(
+                        "parts/scenario-screen",
+                        "scenario-step",
+                        new Stage(story == null ? null : panel, layout.address())));
+        all.add(
+                new Fragment(
+                        "parts/scenario-screen",
+                        "scenario-answers",
+                        new Exchanges(story == null ? List.of() : story.exchanges())));
         all.add(RingFragments.quorum(moment.snapshot().config()));
         if (layout.showsRing()) {
-            KeyCopiesTable table = KeyCopiesTable.of(moment.snapshot(), key, moment.totalKeys());
+            KeyCopiesTable table =
+                    story != null
+                            ? KeyCopiesTable.of(
+                                    moment.snapshot(), List.of(), key, moment.totalKeys())
+                            : KeyCopiesTable.of(moment.snapshot(), key, moment.totalKeys());
             all.addAll(RingFragments.picture(moment.cluster(), table));
         }
         return all;
     }
 
     private List<Fragment> cardsAndControls(
-            Moment moment, ConsoleFields fields, @Nullable Key key, String from) {
-        BigScreen screen = BigScreen.of(moment.snapshot(), key, history);
+            Moment moment, ConsoleFields fields, BigScreen screen, String from) {
         HealthView health = moment.cluster().health();
         ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
         boolean readOnly = settings.readOnly();
@@ -188,6 +225,16 @@ public class BigScreenController {
                 new Fragment(PAGE, "console-mode", new Choices(choices)),
                 new Fragment(
                         PAGE, "actions", new Actions(health, moment.traffic(), from, readOnly)));
+    }
+
+    /** Beside a scenario, the screen follows only the keys of that scenario. */
+    private @Nullable Key follow(ConsoleFields form, @Nullable ScenarioPanel panel) {
+        ScenarioStory story = panel == null ? null : panel.story();
+        if (story == null) {
+            return follow(form);
+        }
+        story.keys().forEach(poller::choose);
+        return story.followedKey();
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */

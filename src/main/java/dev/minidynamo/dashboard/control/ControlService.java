@@ -139,7 +139,24 @@ public final class ControlService {
         }
     }
 
-    private NodeId requireMember(NodeId node) {
+    /** Throws {@link ControlException} if there is no node with this name. */
+    public void requireNode(String node) {
+        NodeProcessControl _ = supervisor.node(ControlForms.nodeId(node));
+    }
+
+    /** Throws {@link ControlException} unless all members can agree to a change of the ring. */
+    public void requireJoinPossible() {
+        List<String> unavailable = describeUnavailable(poller.snapshot());
+        if (!unavailable.isEmpty()) {
+            throw new ControlException(
+                    "A node can join only while all others are up, but "
+                            + DisplayFormat.list(unavailable)
+                            + ".");
+        }
+    }
+
+    /** Returns the node; throws {@link ControlException} if it is not in the ring. */
+    public NodeId requireMember(NodeId node) {
         if (!isMember(node)) {
             throw ControlException.notFound("The cluster has no node " + node + ".");
         }
@@ -158,13 +175,7 @@ public final class ControlService {
         ClusterSnapshot snapshot = poller.snapshot();
         NodeId name =
                 id.isEmpty() ? supervisor.nextName(snapshot.config()) : ControlForms.nodeId(id);
-        List<String> unavailable = describeUnavailable(snapshot);
-        if (!unavailable.isEmpty()) { // all members must agree to a change of the ring
-            throw new ControlException(
-                    "A node can join only while all others are up, but "
-                            + DisplayFormat.list(unavailable)
-                            + ".");
-        }
+        requireJoinPossible();
         NodeProcessControl node = supervisor.add(snapshot.config(), name);
         poller.pollSoon();
         await(() -> isMember(name) || !node.view().state().running());
@@ -206,8 +217,13 @@ public final class ControlService {
 
     private static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + JOIN_TIMEOUT.toNanos();
+        boolean interrupted = false;
         while (!condition.getAsBoolean() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(50_000_000);
+            interrupted |= Thread.interrupted(); // a join that has begun is not given up
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -272,6 +288,11 @@ public final class ControlService {
                 .formatted(fault.a(), fault.b(), effect, fault.seconds());
     }
 
+    /** Lets the time of an injected fault begin again, without an event. */
+    public void renewLinkFault(LinkFaultRequest fault) {
+        linkFaults.put(fault);
+    }
+
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
     public List<String> clearLinkFaults() {
         return linkFaults.clear();
@@ -329,7 +350,7 @@ public final class ControlService {
      * could not be ended. Nodes of the first version have no temporary settings; the same request
      * gives them the default settings.
      */
-    public List<String> endFaults() {
+    public synchronized List<String> endFaults() {
         List<String> failures = new ArrayList<>();
         for (NodeProcessView view : supervisor.views()) {
             try {
@@ -340,6 +361,13 @@ public final class ControlService {
             }
         }
         failures.addAll(clearLinkFaults());
+        failures.addAll(endTemporarySettings());
+        return failures;
+    }
+
+    /** Ends the settings of scenarios; returns a sentence for each node that did not confirm it. */
+    public List<String> endTemporarySettings() {
+        List<String> failures = new ArrayList<>();
         failures.addAll(
                 sendToRunningNodes(
                         "POST",

@@ -27,6 +27,13 @@ public record ClusterCopies(
         return KeyCopyComparison.of(key, ring.preferenceList(key).owners(), nodes);
     }
 
+    /** Returns the rows without the keys of scenarios, unless there are no others. */
+    public List<KeyCopyComparison> preferredRows() {
+        List<KeyCopyComparison> own =
+                rows.stream().filter(row -> !ScenarioKeyNames.contains(row.key())).toList();
+        return own.isEmpty() ? rows : own;
+    }
+
     /** Whether every node that answers has said what it has of a key. */
     public boolean covers(Key key) {
         return nodes.values().stream()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the keys of the table: those that changed last. A new key takes the place of the one that
- * it replaces, so that no other row moves.
+ * it replaces, so that no other row moves. The key of a scenario never replaces a key of the user.
  */
 final class RecentKeyRowSelector {
 
@@ -28,7 +28,30 @@ final class RecentKeyRowSelector {
     private final List<Row> rows = new ArrayList<>();
     private List<Key> candidates = List.of();
 
-    private record Row(Key key, long changedMillis, long staysUntilMillis) {}
+    private record Row(Key key, long changedMillis, long staysUntilMillis) {
+        Rank rank() {
+            return Rank.of(key, changedMillis);
+        }
+    }
+
+    /** A key's claim to a row. The keys of users rank highest, and among them the newest. */
+    private record Rank(boolean ofUser, long changedMillis) {
+
+        static final Comparator<Rank> ORDER =
+                Comparator.comparing(Rank::ofUser).thenComparingLong(Rank::changedMillis);
+
+        static Rank of(Key key, long changedMillis) {
+            return new Rank(!ScenarioKeyNames.contains(key), changedMillis);
+        }
+
+        static Rank of(Map.Entry<Key, Long> change) {
+            return of(change.getKey(), change.getValue());
+        }
+
+        boolean exceeds(Rank other) {
+            return ORDER.compare(this, other) > 0;
+        }
+    }
 
     /**
      * What the nodes report at one moment.
@@ -60,21 +83,21 @@ final class RecentKeyRowSelector {
         withoutRow(observation)
                 .filter(change -> reported.test(change.getKey()))
                 .forEach(change -> admit(change.getKey(), change.getValue(), observation));
-        long oldest = rows.stream().mapToLong(Row::changedMillis).min().orElse(0);
+        Rank lowest = rows.stream().map(Row::rank).min(Rank.ORDER).orElse(new Rank(false, 0));
         candidates =
                 withoutRow(observation)
-                        .filter(change -> rows.size() < MAX_ROWS || change.getValue() > oldest)
+                        .filter(change -> rows.size() < MAX_ROWS || Rank.of(change).exceeds(lowest))
                         .limit(MAX_ROWS)
                         .map(Map.Entry::getKey)
                         .toList();
     }
 
-    /** Returns the changes of the keys that have no row, newest first. */
+    /** Returns the changes of the keys that have no row, highest rank first. */
     private Stream<Map.Entry<Key, Long>> withoutRow(Observation observation) {
         List<Key> shown = keys();
         return observation.changedMillis.entrySet().stream()
                 .filter(change -> !shown.contains(change.getKey()))
-                .sorted(Map.Entry.<Key, Long>comparingByValue().reversed());
+                .sorted(Comparator.comparing(Rank::of, Rank.ORDER.reversed()));
     }
 
     private static Row refreshed(Row row, Observation observation) {
@@ -93,7 +116,7 @@ final class RecentKeyRowSelector {
             return;
         }
         Row replaced = nextToEvict(observation).orElse(null);
-        if (replaced != null && replaced.changedMillis < changedMillis) {
+        if (replaced != null && row.rank().exceeds(replaced.rank())) {
             rows.set(rows.indexOf(replaced), row);
         }
     }
@@ -102,7 +125,8 @@ final class RecentKeyRowSelector {
         return rows.stream()
                 .filter(row -> isEvictable(row, observation))
                 .min(
-                        Comparator.comparing((Row row) -> observation.chosen.contains(row.key))
+                        Comparator.comparing((Row row) -> row.rank().ofUser)
+                                .thenComparing(row -> observation.chosen.contains(row.key))
                                 .thenComparingLong(Row::changedMillis));
     }
 

@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.copies;
 
+import dev.minidynamo.store.model.Key;
+
 import java.util.regex.Pattern;
 
 /** The keys that scenarios write, such as {@code scenario:mydviyz1:tea}. */
@@ -13,6 +15,10 @@ public final class ScenarioKeyNames {
     /** Returns what sets the keys of a run apart from all others. */
     public static String prefixOfRun(long startedMillis) {
         return "scenario:" + Long.toString(startedMillis, Character.MAX_RADIX) + ":";
+    }
+
+    public static boolean contains(Key key) {
+        return RUN.matcher(key.toString()).find();
     }
 
     /** Returns a key without the prefix of its run. Other keys stay as they are. */

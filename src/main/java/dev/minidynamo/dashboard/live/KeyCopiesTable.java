@@ -141,7 +141,13 @@ public record KeyCopiesTable(
             String more,
             String unconfirmed,
             List<String> problems,
-            int width) {}
+            int width) {
+
+        /** Returns these rows without the line that counts all other keys. */
+        public Rows withoutMore() {
+            return new Rows(keys, shown, "", unconfirmed, problems, width);
+        }
+    }
 
     /** The key on the ring; {@code chosen} says whether the visitor has chosen it. */
     public record RingKey(@Nullable KeyRow row, boolean chosen) {}
@@ -168,7 +174,7 @@ public record KeyCopiesTable(
      */
     public static KeyCopiesTable of(
             ClusterSnapshot snapshot, @Nullable Key chosen, long totalKeys) {
-        return of(snapshot, snapshot.copies().rows(), chosen, totalKeys);
+        return of(snapshot, snapshot.copies().preferredRows(), chosen, totalKeys);
     }
 
     /** Builds a table of {@code wanted} instead of the keys that changed last. */
@@ -231,7 +237,7 @@ public record KeyCopiesTable(
 
     /** Returns the key that a page follows if its visitor has chosen none; null without rows. */
     public static @Nullable Key mostActive(ClusterSnapshot snapshot) {
-        List<KeyCopyComparison> keys = snapshot.copies().rows();
+        List<KeyCopyComparison> keys = snapshot.copies().preferredRows();
         return keys.isEmpty() ? null : mostActive(snapshot, keys);
     }
 

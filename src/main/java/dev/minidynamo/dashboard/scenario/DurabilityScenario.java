@@ -37,7 +37,7 @@ final class DurabilityScenario implements Scenario.Script {
                 keys.firstStep(KEYS, nodes[0]),
                 new ScenarioStep(
                         "Kill all nodes while clients write more keys",
-                        "Every column turns grey. The data is now only on the disks.",
+                        "Every node turns grey. The data is now only on the disks.",
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
@@ -65,6 +65,9 @@ final class DurabilityScenario implements Scenario.Script {
             writing.set(false);
             clients.close();
         }
+        keys.showRequests(
+                "Put " + tried + " more keys through all nodes",
+                acknowledged.size() + " acknowledged");
         cluster.evidence(
                 acknowledged.size() + " of " + tried + " writes were acknowledged before the kill");
     }
@@ -92,6 +95,7 @@ final class DurabilityScenario implements Scenario.Script {
             cluster.progress(++read, acknowledgedWrites());
         }
         keys.checkAllReadable(nodes[0], Word.FIRST);
+        keys.showRequests("Get " + acknowledgedWrites() + " keys", "all found");
         cluster.evidence(
                 "all %d writes are readable: the first %d, and %d more"
                         .formatted(acknowledgedWrites(), KEYS, read));

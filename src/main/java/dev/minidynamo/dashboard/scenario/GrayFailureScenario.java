@@ -46,9 +46,7 @@ final class GrayFailureScenario implements Scenario.Script {
                         this::measureUsual),
                 new ScenarioStep(
                         "Pause " + victim + " (SIGSTOP), and keep writing",
-                        "The column of "
-                                + victim
-                                + " turns grey. Its process is alive, but answers nothing.",
+                        victim + " turns grey. Its process is alive, but answers nothing.",
                         this::pause),
                 new ScenarioStep(
                         "Write new values, and measure again",
@@ -69,6 +67,13 @@ final class GrayFailureScenario implements Scenario.Script {
     private void measureUsual() {
         medianOfWrites(); // warms the nodes up
         usualMicros = medianOfWrites();
+        showMedian("with all nodes up", usualMicros);
+    }
+
+    private void showMedian(String circumstance, long micros) {
+        keys.showRequests(
+                "Put " + MEASURED_WRITES + " keys " + circumstance,
+                "median " + DisplayFormat.micros(micros));
     }
 
     private void pause() throws InterruptedException {
@@ -85,6 +90,7 @@ final class GrayFailureScenario implements Scenario.Script {
     private void measurePaused() {
         keys.put(writer, Word.SECOND);
         pausedMicros = medianOfWrites();
+        showMedian("while " + victim + " is paused", pausedMicros);
         long maxMicros = Math.max(2 * usualMicros, usualMicros + TOLERATED_MICROS);
         cluster.check(
                 pausedMicros <= maxMicros,
@@ -110,13 +116,9 @@ final class GrayFailureScenario implements Scenario.Script {
     private long medianOfWrites() {
         long[] micros = new long[MEASURED_WRITES];
         for (int i = 0; i < micros.length; i++) {
-            Write write =
-                    cluster.write(
-                            writer,
-                            cluster.key("order-" + ++orders),
-                            ScenarioKeySet.word(i, Word.FIRST));
-            cluster.check(
-                    write.acknowledged(), "A write was answered with " + write.status() + ".");
+            String key = cluster.key("order-" + ++orders);
+            Write write = cluster.write(writer, key, ScenarioKeySet.word(i, Word.FIRST));
+            cluster.checkStored(key, write);
             micros[i] = write.micros();
         }
         Arrays.sort(micros);

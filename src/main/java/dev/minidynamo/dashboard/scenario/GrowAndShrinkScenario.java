@@ -39,16 +39,16 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                 keys.firstStep(KEYS, staying.getFirst()),
                 new ScenarioStep(
                         "Add a node while a client reads and writes",
-                        "A new column appears. Each key that it takes over leaves one other node,"
+                        "A new node appears. Each key that it takes over leaves one other node,"
                                 + " which is then “not an owner”.",
                         this::grow),
                 new ScenarioStep(
                         "Remove the new node again",
-                        "Its column disappears, and its keys return to their former owners.",
+                        "The node disappears, and its keys return to their former owners.",
                         this::shrink),
                 new ScenarioStep(
                         "Stop the client, and check its requests",
-                        "The numbers in the row Keys stop growing.",
+                        "No request has failed while the keys moved.",
                         this::checkLoad));
     }
 
@@ -75,6 +75,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                     return true;
                 });
         keys.checkAllReadable(reader, Word.FIRST);
+        keys.showRequests("Get " + KEYS + " keys through " + reader, "all found");
         cluster.evidence("all " + KEYS + " keys can be read through " + reader);
         List<String> shares =
                 counts.entrySet().stream()
@@ -86,6 +87,9 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     private void checkLoad() {
         stop();
         cluster.check(failure.join().isEmpty(), failure.join());
+        keys.showRequests(
+                DisplayFormat.count(requests.get(), "request") + " during the changes",
+                "all succeeded");
         cluster.evidence(
                 "the client sent "
                         + DisplayFormat.count(requests.get(), "request")
@@ -105,13 +109,13 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                 Write write = cluster.write(staying.get(i % staying.size()), key, value);
                 String read = cluster.get(staying.get((i + 1) % staying.size()), key);
                 if (!write.acknowledged()) {
-                    return "A write was answered with " + write.status() + ".";
+                    return write.describe(key);
                 }
                 if (!value.equals(read)) {
                     return key + " was written and could not be read.";
                 }
             } catch (ScenarioFailedException e) {
-                return "A read failed: " + e.getMessage();
+                return String.valueOf(e.getMessage());
             }
             LockSupport.parkNanos(10_000_000);
         }

@@ -34,18 +34,14 @@ final class HandoffScenario implements Scenario.Script {
             steps.add(
                     new ScenarioStep(
                             "Add a node that can stand in for others",
-                            "The table gets a column for the new node.",
+                            "A new node appears.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
         steps.add(
                 new ScenarioStep(
                         "Pause anti-entropy, and kill " + victim,
-                        "The column of "
-                                + victim
-                                + " turns grey. It shows what "
-                                + victim
-                                + " had last.",
+                        victim + " turns grey, and shows what it had last.",
                         this::kill));
         steps.add(
                 new ScenarioStep(
@@ -60,7 +56,7 @@ final class HandoffScenario implements Scenario.Script {
         steps.add(
                 new ScenarioStep(
                         "Kill and restart the node with the hints",
-                        "Its column turns grey, and comes back with the yellow tags.",
+                        "That node turns grey, and comes back with the yellow tags.",
                         this::restartKeeper));
         steps.add(
                 new ScenarioStep(

@@ -121,6 +121,7 @@ final class MissedWritesScenario implements Scenario.Script {
                             reads += KEYS;
                             return keys.missingOn(victim, writer) == 0;
                         });
+        keys.showRequests("Get " + KEYS + " keys through " + writer, "all have the new value");
         cluster.evidence("no copy on " + victim + " is old after " + reads + " reads");
     }
 

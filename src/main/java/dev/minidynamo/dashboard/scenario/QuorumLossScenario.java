@@ -36,11 +36,11 @@ final class QuorumLossScenario implements Scenario.Script {
         return List.of(
                 new ScenarioStep(
                         "Write tea while all nodes are up",
-                        "Each owner of tea has its value. The other keys follow later.",
+                        "Each owner of tea has its value.",
                         this::writeBefore),
                 new ScenarioStep(
                         "Kill " + DisplayFormat.list(victims),
-                        "The headline above says that writes are refused.",
+                        "The headline says that writes are refused.",
                         this::kill),
                 new ScenarioStep(
                         "Try to write soup",
@@ -59,7 +59,8 @@ final class QuorumLossScenario implements Scenario.Script {
     private void writeBefore() {
         cluster.show(List.of(before, during, after));
         Write write = write(before, "mint");
-        cluster.check(write.acknowledged(), "The write was answered with " + write.status() + ".");
+        cluster.showPut(nodes.getFirst(), before, "mint", write);
+        cluster.checkStored(before, write);
         cluster.evidence("the write succeeded after " + DisplayFormat.micros(write.micros()));
     }
 
@@ -80,9 +81,8 @@ final class QuorumLossScenario implements Scenario.Script {
     }
 
     private void checkRefused(Write write) {
-        cluster.check(
-                write.status() == 503,
-                "The write was answered with " + write.status() + " instead of 503.");
+        cluster.showPut(nodes.getFirst(), during, "leek", write);
+        cluster.check(write.status() == 503, write.describe(during) + " It should have got 503.");
         refusalMicros = write.micros();
         String counts = write.rejected() ? "nothing was stored" : write.counts() + " acknowledged";
         cluster.evidence(
@@ -92,7 +92,14 @@ final class QuorumLossScenario implements Scenario.Script {
     private void writeAfter() throws InterruptedException {
         cluster.start(victims.getFirst());
         recoveryMillis =
-                cluster.await("a write to succeed", () -> write(after, "plum").acknowledged());
+                cluster.await(
+                        "a write to succeed",
+                        () -> {
+                            Write write = write(after, "plum");
+                            cluster.checkStored(after, write);
+                            cluster.showPut(nodes.getFirst(), after, "plum", write);
+                            return true;
+                        });
         cluster.evidence(
                 "the write succeeded "
                         + duration(recoveryMillis)

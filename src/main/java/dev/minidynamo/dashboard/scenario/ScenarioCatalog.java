@@ -4,73 +4,19 @@ import dev.minidynamo.dashboard.scenario.MissedWritesScenario.Repair;
 
 import java.util.List;
 
-/** All scenarios, in the order in which the page shows them. */
+/** All scenarios, in the order in which the page shows them: the short ones first. */
 final class ScenarioCatalog {
 
     static final List<Scenario> ALL =
             List.of(
-                    new Scenario(
-                            "handoff",
-                            "Sloppy quorum and hinted handoff",
-                            "Writes succeed while a replica is down. Another node keeps them as"
-                                    + " hints on its disk, which survive a kill, and delivers them"
-                                    + " when the replica is back.",
-                            List.of("P2", "P3", "P4"),
-                            HandoffScenario::new),
-                    new Scenario(
-                            "tombstone",
-                            "A delete that stays deleted",
-                            "A replica that was down during a delete comes back with the old"
-                                    + " values. Handoff, read repair and anti-entropy do not spread"
-                                    + " them: the keys stay deleted.",
-                            List.of("P4", "P7"),
-                            TombstoneScenario::new),
-                    new Scenario(
-                            "cold-keys",
-                            "Cold keys",
-                            "A replica missed writes, the hints for them are lost, and no client"
-                                + " reads the keys. Anti-entropy alone brings the replica all of"
-                                + " them.",
-                            List.of("P4"),
-                            cluster -> new MissedWritesScenario(cluster, Repair.ANTI_ENTROPY)),
                     new Scenario(
                             "read-repair",
                             "Read repair",
                             "A replica missed writes, the hints for them are lost, and anti-entropy"
                                     + " is paused. Reading a key repairs its copy on the replica.",
                             List.of("P4"),
+                            35,
                             cluster -> new MissedWritesScenario(cluster, Repair.READS)),
-                    new Scenario(
-                            "durability",
-                            "Everything dies at once",
-                            "All nodes get SIGKILL in the middle of writing. After the restart,"
-                                    + " every acknowledged write can be read.",
-                            List.of("P1", "P2"),
-                            DurabilityScenario::new),
-                    new Scenario(
-                            "quorum-loss",
-                            "Too few nodes",
-                            "With fewer than W nodes, a write gets 503, and the answer says whether"
-                                    + " it may still appear. Writes succeed again as soon as enough"
-                                    + " nodes are back.",
-                            List.of("P2", "P3"),
-                            QuorumLossScenario::new),
-                    new Scenario(
-                            "gray-failure",
-                            "Gray failure",
-                            "The other nodes stop waiting for a paused node within seconds, and"
-                                    + " their latency stays below twice its usual value. The node"
-                                    + " catches up when it is resumed.",
-                            List.of("P4", "P12"),
-                            GrayFailureScenario::new),
-                    new Scenario(
-                            "grow-and-shrink",
-                            "Grow and shrink",
-                            "Under load, a node joins and leaves again. No request fails, no key is"
-                                    + " lost, and only the keys move that the ring assigns to other"
-                                    + " nodes.",
-                            List.of("P1", "P3", "P4"),
-                            GrowAndShrinkScenario::new),
                     new Scenario(
                             "shopping-cart",
                             "The shopping cart",
@@ -78,7 +24,80 @@ final class ScenarioCatalog {
                                     + " bread on the other side. A cart keeps both until a client"
                                     + " merges them. An ordinary key loses one write.",
                             List.of("P14"),
-                            ShoppingCartScenario::new));
+                            35,
+                            ShoppingCartScenario::new),
+                    new Scenario(
+                            "last-seat",
+                            "The last seat",
+                            "Ann and Bob both read that a seat is free, and both book it. Without a"
+                                + " condition, both bookings succeed. With a condition, only one"
+                                + " does.",
+                            List.of("P18"),
+                            40,
+                            LastSeatScenario.WARNING,
+                            LastSeatScenario::new),
+                    new Scenario(
+                            "quorum-loss",
+                            "Too few nodes",
+                            "With fewer than W nodes, a write gets 503, and the answer says whether"
+                                    + " it may still appear. Writes succeed again as soon as enough"
+                                    + " nodes are back.",
+                            List.of("P2", "P3"),
+                            40,
+                            QuorumLossScenario::new),
+                    new Scenario(
+                            "cold-keys",
+                            "Cold keys",
+                            "A replica missed writes, the hints for them are lost, and no client"
+                                + " reads the keys. Anti-entropy alone brings the replica all of"
+                                + " them.",
+                            List.of("P4"),
+                            40,
+                            cluster -> new MissedWritesScenario(cluster, Repair.ANTI_ENTROPY)),
+                    new Scenario(
+                            "gray-failure",
+                            "Gray failure",
+                            "The other nodes stop waiting for a paused node within seconds, and"
+                                    + " their latency stays below twice its usual value. The node"
+                                    + " catches up when it is resumed.",
+                            List.of("P4", "P12"),
+                            40,
+                            GrayFailureScenario::new),
+                    new Scenario(
+                            "tombstone",
+                            "A delete that stays deleted",
+                            "A replica that was down during a delete comes back with the old"
+                                    + " values. Handoff, read repair and anti-entropy do not spread"
+                                    + " them: the keys stay deleted.",
+                            List.of("P4", "P7"),
+                            45,
+                            TombstoneScenario::new),
+                    new Scenario(
+                            "durability",
+                            "Everything dies at once",
+                            "All nodes get SIGKILL in the middle of writing. After the restart,"
+                                    + " every acknowledged write can be read.",
+                            List.of("P1", "P2"),
+                            45,
+                            DurabilityScenario::new),
+                    new Scenario(
+                            "grow-and-shrink",
+                            "Grow and shrink",
+                            "Under load, a node joins and leaves again. No request fails, no key is"
+                                    + " lost, and only the keys move that the ring assigns to other"
+                                    + " nodes.",
+                            List.of("P1", "P3", "P4"),
+                            60,
+                            GrowAndShrinkScenario::new),
+                    new Scenario(
+                            "handoff",
+                            "Sloppy quorum and hinted handoff",
+                            "Writes succeed while a replica is down. Another node keeps them as"
+                                    + " hints on its disk, which survive a kill, and delivers them"
+                                    + " when the replica is back.",
+                            List.of("P2", "P3", "P4"),
+                            70,
+                            HandoffScenario::new));
 
     private ScenarioCatalog() {}
 }

@@ -8,6 +8,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
@@ -48,9 +49,18 @@ class ScenarioClient {
     /**
      * The result of a write; the status is 0 if there was no answer.
      *
-     * @param outcome the word of a {@link RequestOutcome}, or the reason why there is none
+     * @param outcome the word of a {@link RequestOutcome}, or an empty text
+     * @param why the node's own sentence about a failure, or an empty text
      */
-    record Write(int status, String version, String outcome, String counts, long micros) {
+    record Write(
+            int status, String version, String outcome, String counts, long micros, String why) {
+
+        /** Says what has become of this write of a key. */
+        String describe(String key) {
+            return "The write of %s got %s. %s"
+                    .formatted(key, status == 0 ? "no response" : status, why)
+                    .strip();
+        }
 
         boolean acknowledged() {
             return status >= 200 && status < 300;
@@ -62,7 +72,9 @@ class ScenarioClient {
     }
 
     /** The sorted values that a read found, and the context for a write that replaces them. */
-    record Read(List<String> values, String context) {}
+    record Read(List<String> values, String context, String version) {}
+
+    private static final KeyQuery STRICT = KeyQuery.NONE.mode("strict");
 
     private final ClusterPoller poller;
     private final ProcessSupervisor supervisor;
@@ -76,6 +88,12 @@ class ScenarioClient {
 
     Ring ring() {
         return poller.ring();
+    }
+
+    /** Asks the nodes whether one of them is stopped, or has a disturbed link. */
+    boolean hasFaults() {
+        poller.look();
+        return poller.snapshot().faults() > 0;
     }
 
     ClusterConfig config() {
@@ -98,18 +116,30 @@ class ScenarioClient {
         return node(node).view().address();
     }
 
-    private Response send(String coordinator, KeyLine request, KeyQuery query) {
+    private Response send(
+            String coordinator,
+            KeyLine request,
+            KeyQuery query,
+            @Nullable ConditionHeader condition) {
         return KeyClient.ofNode(
                         http, new Server(coordinator, address(coordinator)), REQUEST_TIMEOUT)
-                .send(request, query.explained())
+                .send(request, query.explained(), condition)
                 .http();
     }
 
     /** Reads all values of a key with the default quorum. */
     Read read(String coordinator, String key) {
+        return read(coordinator, key, KeyQuery.NONE);
+    }
+
+    Read readStrictly(String coordinator, String key) {
+        return read(coordinator, key, STRICT);
+    }
+
+    private Read read(String coordinator, String key, KeyQuery query) {
         Response answer;
         try {
-            answer = send(coordinator, KeyLine.get(Key.utf8(key).bytes()), KeyQuery.NONE);
+            answer = send(coordinator, KeyLine.get(Key.utf8(key).bytes()), query, null);
         } catch (ClientException e) {
             throw new ScenarioFailedException(
                     coordinator + " did not answer a read of " + key + ".");
@@ -118,7 +148,10 @@ class ScenarioClient {
         if (response == null
                 || response.outcome() == null
                 || response.outcome() == RequestOutcome.UNAVAILABLE) {
-            throw new ScenarioFailedException(answer.refusal(coordinator));
+            throw new ScenarioFailedException(
+                    "The read of %s got %d. %s"
+                            .formatted(key, answer.status(), why(coordinator, answer))
+                            .strip());
         }
         Stream<byte[]> values =
                 response.siblings().isEmpty()
@@ -126,7 +159,8 @@ class ScenarioClient {
                         : response.siblings().stream().map(SiblingValue::bytes);
         return new Read(
                 values.map(value -> ConsoleValueFormat.TEXT.show(value, null)).sorted().toList(),
-                Objects.requireNonNullElse(response.context(), ""));
+                Objects.requireNonNullElse(response.context(), ""),
+                Objects.requireNonNullElse(response.version(), ""));
     }
 
     /** Reads the value of a key with the default quorum; returns null if there is none. */
@@ -147,31 +181,51 @@ class ScenarioClient {
      * @param w the number of replicas that must acknowledge the write, or 0 for the default
      */
     Write write(String coordinator, String key, @Nullable String value, String context, int w) {
+        KeyQuery query = KeyQuery.NONE.w(w == 0 ? null : String.valueOf(w));
+        return write(coordinator, key, value, context, query, null);
+    }
+
+    Write writeStrictly(
+            String coordinator, String key, String value, @Nullable ConditionHeader condition) {
+        return write(coordinator, key, value, "", STRICT, condition);
+    }
+
+    private Write write(
+            String coordinator,
+            String key,
+            @Nullable String value,
+            String context,
+            KeyQuery quorum,
+            @Nullable ConditionHeader condition) {
         byte[] name = Key.utf8(key).bytes();
         KeyLine request =
                 value == null
                         ? KeyLine.delete(name)
                         : KeyLine.put(name, value.getBytes(StandardCharsets.UTF_8), "text/plain");
-        KeyQuery query =
-                KeyQuery.NONE
-                        .w(w == 0 ? null : String.valueOf(w))
-                        .ttl(value == null ? null : "3600"); // keys of a scenario expire
+        KeyQuery query = quorum.ttl(value == null ? null : "3600"); // keys of a scenario expire
         long start = System.nanoTime();
         try {
-            Response answer = send(coordinator, request.replacing(context), query);
+            Response answer = send(coordinator, request.replacing(context), query, condition);
             long micros = (System.nanoTime() - start) / 1000;
             ExplainResponse response = answer.as(ExplainResponse.class);
+            String why = answer.ok() ? "" : why(coordinator, answer);
             if (response == null) {
-                return new Write(answer.status(), "", answer.text(), "", micros);
+                return new Write(answer.status(), "", "", "", micros, why);
             }
             String version = Objects.requireNonNullElse(response.version(), "");
-            String outcome =
-                    response.outcome() == null ? response.detail() : response.outcome().word();
+            String outcome = response.outcome() == null ? "" : response.outcome().word();
             String counts = response.acknowledged() + " of " + response.required();
-            return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
+            return new Write(answer.status(), version, outcome, counts, micros, why);
         } catch (ClientException e) {
-            return new Write(0, "", coordinator + " did not answer", "", 0);
+            return new Write(0, "", "", "", 0, coordinator + " did not answer.");
         }
+    }
+
+    /** Returns the node's own sentence about a failed request, or an empty text. */
+    private static String why(String coordinator, Response answer) {
+        ExplainResponse response = answer.as(ExplainResponse.class);
+        String why = response == null || response.why() == null ? answer.detail() : response.why();
+        return why.isEmpty() ? "" : coordinator + " says: " + why + (why.endsWith(".") ? "" : ".");
     }
 
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */

@@ -105,7 +105,7 @@ final class ScenarioKeySet {
             String title, Supplier<List<Integer>> choice, String coordinator) {
         return new ScenarioStep(
                 title,
-                "The table shows " + SHOWN + " keys. Green values are current.",
+                "Each owner gets a copy. Green values are current.",
                 () -> {
                     cluster.awaitNodesHaveTheirKeys();
                     choice.get().forEach(number -> numbers.put(key(number), number));
@@ -167,15 +167,24 @@ final class ScenarioKeySet {
     private void write(String coordinator, @Nullable Word word, String operation) {
         numbers.forEach((key, number) -> {
             Write write = cluster.write(coordinator, key, word == null ? null : word(number, word));
-            cluster.check(
-                    write.acknowledged(),
-                    key + " was answered with " + write.status() + ": " + write.outcome());
+            cluster.checkStored(key, write);
             versions.put(key, write.version());
         });
+        showRequests(
+                (word == null ? "Delete " : "Put ")
+                        + numbers.size()
+                        + " keys through "
+                        + coordinator,
+                word == null ? "all deleted" : "all stored");
         cluster.evidence(
                 DisplayFormat.count(numbers.size(), operation)
                         + " succeeded through "
                         + coordinator);
+    }
+
+    /** Shows many successful requests as one line beside the copies. */
+    void showRequests(String requests, String outcome) {
+        cluster.show(ScenarioExchange.success(all().iterator().next(), requests, outcome));
     }
 
     /**
@@ -247,6 +256,7 @@ final class ScenarioKeySet {
                 reads++;
             }
         }
+        showRequests("Get " + numbers.size() + " keys through each node", "none found");
         cluster.evidence("none of " + reads + " reads returned a value");
         return reads;
     }

@@ -10,18 +10,22 @@ import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
@@ -52,15 +56,20 @@ class ScenarioOperations extends ScenarioClient {
 
         /** Chooses the keys that the table shows beside the steps. */
         void show(List<String> keys);
+
+        void show(ScenarioExchange exchange);
     }
 
     private final ControlService control;
+    private final AddedNodeFile addedNodeFile;
     private final Log log;
 
     /** The temporary settings of this scenario: the JSON that every node gets, by path. */
     private final Map<String, Record> settings = new LinkedHashMap<>();
 
     private final String prefix = ScenarioKeyNames.prefixOfRun(System.currentTimeMillis());
+
+    private final List<LinkFaultRequest> cuts = new ArrayList<>();
 
     private String addedNode = "";
 
@@ -72,15 +81,26 @@ class ScenarioOperations extends ScenarioClient {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlService control,
+            AddedNodeFile addedNodeFile,
             Log log) {
         super(poller, supervisor, http);
         this.control = control;
+        this.addedNodeFile = addedNodeFile;
         this.log = log;
     }
 
     /** Returns a key that no other run has used. */
     final String key(String name) {
         return prefix + name;
+    }
+
+    /** Returns a text in which the keys of this run are named as on the page. */
+    final String withoutPrefix(String text) {
+        return text.replace(prefix, "");
+    }
+
+    final boolean isOwnKey(String key) {
+        return key.contains(prefix);
     }
 
     /** Formats a measured time: 412 ms, 1.2 s. */
@@ -94,6 +114,30 @@ class ScenarioOperations extends ScenarioClient {
 
     void show(List<String> keys) {
         log.show(keys);
+    }
+
+    void show(ScenarioExchange exchange) {
+        log.show(exchange);
+    }
+
+    /** Shows a write of one key beside the copies. */
+    void showPut(String coordinator, String key, String value, Write write) {
+        String request =
+                "Put “%s” into %s through %s".formatted(value, withoutPrefix(key), coordinator);
+        show(ScenarioExchange.of(key, request, write));
+    }
+
+    /** Reads a key, and shows the read beside the copies. */
+    Read readAndShow(String coordinator, String key) {
+        Read read = read(coordinator, key);
+        show(
+                ScenarioExchange.of(
+                        key, "Get " + withoutPrefix(key) + " through " + coordinator, read));
+        return read;
+    }
+
+    void checkStored(String key, Write write) {
+        check(write.acknowledged(), write.describe(key));
     }
 
     void evidence(String fact) {
@@ -148,6 +192,47 @@ class ScenarioOperations extends ScenarioClient {
                                 .allMatch(node -> node.synchronised() && node.pending().isEmpty()));
     }
 
+    /** Whether {@link #heal} would change something that the page shows. */
+    final boolean needsHealing() {
+        return hasFaults() || nodes().contains(addedNode);
+    }
+
+    final List<NodeProcessView> processes() {
+        return nodes().stream().map(id -> node(id).view()).toList();
+    }
+
+    /** Returns a node that has been ended, started, paused or resumed since {@link #processes}. */
+    final Optional<NodeId> changedSince(List<NodeProcessView> before) {
+        return processes().stream()
+                .filter(now -> before.stream().noneMatch(old -> isUnchanged(old, now)))
+                .map(NodeProcessView::id)
+                .findFirst();
+    }
+
+    private static boolean isUnchanged(NodeProcessView old, NodeProcessView now) {
+        boolean unknown =
+                old.state() == ProcessState.UNKNOWN || now.state() == ProcessState.UNKNOWN;
+        boolean sameProcess =
+                Objects.equals(old.pid(), now.pid())
+                        && old.state().running() == now.state().running();
+        boolean samePause =
+                (old.state() == ProcessState.PAUSED) == (now.state() == ProcessState.PAUSED);
+        return old.id().equals(now.id()) && (unknown || (sameProcess && samePause));
+    }
+
+    /** Ends the temporary settings of the scenario, and leaves nodes and links as they are. */
+    void endSettings() throws InterruptedException {
+        settings.clear();
+        retry(control::endTemporarySettings);
+        evidence("anti-entropy and the delivery of hints have their usual settings");
+    }
+
+    /** Renews the settings and the cut links, which would otherwise expire during a long talk. */
+    void renewFaults() throws InterruptedException {
+        resendSettings();
+        cuts.forEach(control::renewLinkFault);
+    }
+
     /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
     void begin() throws InterruptedException {
         heal();
@@ -168,6 +253,9 @@ class ScenarioOperations extends ScenarioClient {
             await(addedNode + " to be told to leave", () -> leave(addedNode));
             await(addedNode + " to leave", () -> !nodes().contains(addedNode));
             evidence(addedNode + " has left, and the other nodes have taken over its keys");
+        }
+        if (!addedNode.isEmpty()) {
+            addedNodeFile.forget();
         }
     }
 
@@ -223,6 +311,7 @@ class ScenarioOperations extends ScenarioClient {
     String join() {
         return changeRing(() -> {
             addedNode = control.nextName();
+            addedNodeFile.remember(addedNode);
             control.add(addedNode);
             return addedNode;
         });
@@ -249,12 +338,17 @@ class ScenarioOperations extends ScenarioClient {
      * the other ends block the messages.
      */
     void cutOff(String node) {
-        nodes().stream()
-                .filter(other -> !other.equals(node))
-                .forEach(other -> control.injectLinkFault(LinkFaultRequest.cut(node, other)));
+        for (String other : nodes()) {
+            if (!other.equals(node)) {
+                LinkFaultRequest cut = LinkFaultRequest.cut(node, other);
+                control.injectLinkFault(cut);
+                cuts.add(cut);
+            }
+        }
     }
 
     void clearLinkFaults() throws InterruptedException {
+        cuts.clear();
         retry(control::clearLinkFaults);
     }
 

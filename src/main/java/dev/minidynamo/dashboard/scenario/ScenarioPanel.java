@@ -8,12 +8,20 @@ import java.util.List;
  * What a page shows of the scenarios: the run of one, or else the list with the description of one.
  *
  * @param story null if the page shows the list
+ * @param waitsForUser whether the last run with pauses waited for the user
  */
-public record ScenarioPanel(List<Item> all, Item shown, @Nullable ScenarioStory story) {
+public record ScenarioPanel(
+        List<Item> all, Item shown, @Nullable ScenarioStory story, boolean waitsForUser) {
 
     /** A scenario; {@code state} is that of its last run, or empty if it has not run. */
     public record Item(
-            String name, String title, String proves, List<String> promises, String state) {
+            String name,
+            String title,
+            String proves,
+            List<String> promises,
+            int seconds,
+            String warning,
+            String state) {
 
         static Item of(ScenarioService.Entry entry) {
             Scenario scenario = entry.scenario();
@@ -23,6 +31,8 @@ public record ScenarioPanel(List<Item> all, Item shown, @Nullable ScenarioStory 
                     scenario.title(),
                     scenario.proves(),
                     scenario.promises(),
+                    scenario.seconds(),
+                    scenario.warning(),
                     last == null ? "" : last.state);
         }
     }

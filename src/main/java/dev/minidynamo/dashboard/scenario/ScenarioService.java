@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs scenarios, one at a time, and keeps the last run of each. */
 @Service
-public class ScenarioService {
+public final class ScenarioService {
 
     public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last)
             implements ScenarioReport {}
@@ -31,7 +33,9 @@ public class ScenarioService {
     private final Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory;
     private final Consumer<String> onChange;
     private final Map<String, ScenarioRun> runs = new HashMap<>();
+    private final AddedNodeFile addedNode;
     private @Nullable ScenarioRun current;
+    private boolean lastWaitedForUser;
 
     @Autowired
     ScenarioService(
@@ -39,22 +43,27 @@ public class ScenarioService {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlService control,
-            EventStreamHub hub) {
+            EventStreamHub hub,
+            AddedNodeFile addedNode) {
         this(
                 ScenarioCatalog.ALL,
-                log -> new ScenarioOperations(poller, supervisor, http, control, log),
+                addedNode,
+                log -> new ScenarioOperations(poller, supervisor, http, control, addedNode, log),
                 name -> {
                     hub.announceChange("scenario/" + name);
                     poller.pollSoon(); // pages get the step together with its effect on the nodes
                 });
+        poller.onSnapshot(_ -> forgetAddedNodeIfGone(supervisor));
     }
 
     /** {@code onChange} receives the name of a scenario whenever its run has changed. */
     ScenarioService(
             List<Scenario> scenarios,
+            AddedNodeFile addedNode,
             Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory,
             Consumer<String> onChange) {
         this.scenarios = scenarios;
+        this.addedNode = addedNode;
         this.operationsFactory = operationsFactory;
         this.onChange = onChange;
     }
@@ -96,7 +105,8 @@ public class ScenarioService {
                         .findFirst()
                         .orElse(items.getFirst());
         ScenarioRun last = runs.get(name);
-        return new ScenarioPanel(items, shown, last == null ? null : last.story());
+        return new ScenarioPanel(
+                items, shown, last == null ? null : last.story(), lastWaitedForUser);
     }
 
     /**
@@ -117,8 +127,46 @@ public class ScenarioService {
                         () -> onChange.accept(name),
                         operationsFactory);
         runs.put(name, current);
+        if (pause.isPositive()) { // the runs of scripts say nothing about a speaker's choice
+            lastWaitedForUser = waitsForUser;
+        }
         current.start();
         return current;
+    }
+
+    /** Returns the run that is in progress, if there is one. */
+    public synchronized Optional<ScenarioRun> running() {
+        return Optional.ofNullable(current).filter(ScenarioRun::running);
+    }
+
+    /** Carries out a user's change of the cluster. A running scenario is stopped first. */
+    public <T> T intervene(Intervention intervention, Supplier<T> change) {
+        return running().map(run -> run.stopFor(intervention, change)).orElseGet(change);
+    }
+
+    /** Returns what a run of a scenario changes for good; usually an empty text. */
+    public String warning(String name) {
+        return find(name).scenario().warning();
+    }
+
+    /** Returns the node that an unfinished scenario has left in the ring, or an empty text. */
+    public synchronized String leftoverNode() {
+        return running().isPresent() ? "" : addedNode.node();
+    }
+
+    /** Stops treating a node as the {@link #leftoverNode}. */
+    public synchronized void keepNode(String node) {
+        if (leftoverNode().equals(node)) {
+            addedNode.forget();
+        }
+    }
+
+    private synchronized void forgetAddedNodeIfGone(ProcessSupervisor supervisor) {
+        String node = leftoverNode();
+        if (!node.isEmpty()
+                && supervisor.views().stream().noneMatch(view -> view.id().value().equals(node))) {
+            addedNode.forget();
+        }
     }
 
     /** Throws an exception if a scenario is running. */

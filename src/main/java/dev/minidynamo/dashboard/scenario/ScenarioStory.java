@@ -2,6 +2,8 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.store.model.Key;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -9,9 +11,10 @@ import java.util.List;
  *
  * @param state running, passed, failed or aborted
  * @param waiting whether it pauses before its next step
- * @param steps all steps, also those that have not begun
+ * @param steps all steps, also those that have not begun, but no healing that has nothing to do
  * @param verdict empty while it runs
  * @param keys the keys that the table shows beside it
+ * @param exchanges the latest requests, oldest first
  */
 public record ScenarioStory(
         String state,
@@ -20,7 +23,8 @@ public record ScenarioStory(
         String verdict,
         long startedMillis,
         long tookMillis,
-        List<Key> keys) {
+        List<Key> keys,
+        List<ScenarioExchange> exchanges) {
 
     /**
      * One step.
@@ -45,9 +49,11 @@ public record ScenarioStory(
             return !watch.isEmpty();
         }
 
-        /** Returns the last evidence, or an empty text. */
+        /** Returns the last evidence, or an empty text. That of a failed step is the failure. */
         public String finding() {
-            return evidence.isEmpty() ? "" : withUnitsJoined(evidence.getLast());
+            return evidence.isEmpty() || state.equals("aborted")
+                    ? ""
+                    : withUnitsJoined(evidence.getLast());
         }
     }
 
@@ -64,12 +70,27 @@ public record ScenarioStory(
         return state.equals("running");
     }
 
+    /** Returns the step whose effect the page shows; null before the first and after the last. */
+    public @Nullable Line currentStep() {
+        return steps.stream().filter(Line::current).findFirst().orElse(null);
+    }
+
+    /** Returns the label of the button that ends a pause. */
+    public String nextLabel() {
+        return steps.isEmpty() || steps.getLast().state.equals("pending") ? "Next step" : "Finish";
+    }
+
+    /** Returns the one key that the big screen shows; null if there is none yet. */
+    public @Nullable Key followedKey() {
+        if (!exchanges.isEmpty()) {
+            return exchanges.getLast().key();
+        }
+        return keys.isEmpty() ? null : keys.getFirst();
+    }
+
     /** Returns what screen readers say when it changes: the current step, or the verdict. */
     public String announcement() {
-        return steps.stream()
-                .filter(Line::current)
-                .map(step -> step.title + ". " + step.watch)
-                .findFirst()
-                .orElse(verdict);
+        Line step = currentStep();
+        return step == null ? verdict : step.title + ". " + step.watch;
     }
 }

@@ -38,8 +38,9 @@ final class ShoppingCartScenario implements Scenario.Script {
         return List.of(
                 new ScenarioStep(
                         "Cut " + alone + " off from " + DisplayFormat.list(others),
-                        "The first row is a cart, which keeps concurrent values. The second row is"
-                                + " an ordinary key.",
+                        cluster.withoutPrefix(
+                                "The key %s is a cart, which keeps concurrent values. The key %s is an ordinary one."
+                                        .formatted(cart, ordinary)),
                         this::split),
                 new ScenarioStep(
                         "Write milk to both keys through " + alone,
@@ -67,10 +68,10 @@ final class ShoppingCartScenario implements Scenario.Script {
     }
 
     private void add(String coordinator, String item) {
-        for (String key : List.of(cart, ordinary)) {
+        for (String key : List.of(ordinary, cart)) {
             Write write = cluster.write(coordinator, key, item, "", 1);
-            cluster.check(
-                    write.acknowledged(), item + " was answered with " + write.status() + ".");
+            cluster.showPut(coordinator, key, item, write);
+            cluster.checkStored(key, write);
         }
         cluster.evidence("both writes succeeded, with w=1");
     }
@@ -79,14 +80,16 @@ final class ShoppingCartScenario implements Scenario.Script {
         cluster.clearLinkFaults();
         await(cart, List.of("bread", "milk"));
         await(ordinary, List.of("bread"));
+        cluster.readAndShow(alone, ordinary);
+        cluster.readAndShow(alone, cart);
         cluster.evidence("the cart has bread and milk, the ordinary key only bread");
     }
 
     private void merge() throws InterruptedException {
         ScenarioClient.Read both = cluster.read(alone, cart);
         Write merged = cluster.write(alone, cart, "bread, milk", both.context(), 0);
-        cluster.check(
-                merged.acknowledged(), "The merge was answered with " + merged.status() + ".");
+        cluster.showPut(alone, cart, "bread, milk", merged);
+        cluster.checkStored(cart, merged);
         await(cart, List.of("bread, milk"));
         cluster.evidence("every node answers with the one value “bread, milk”");
     }

@@ -44,6 +44,22 @@ class RecentKeyRowSelectorTest {
     }
 
     @Test
+    void theKeyOfAScenarioGetsOnlyARowThatNoKeyOfTheUserNeeds() {
+        Key tea = Key.utf8("scenario:mydviyz1:tea");
+        changed.put(tea, now);
+        pass(1);
+        assertThat(rows()).isEqualTo("abcdefgh");
+
+        changed.remove(Key.utf8("c"));
+        pass(1);
+        assertThat(selector.keys()).contains(tea);
+
+        changed.put(Key.utf8("X"), 1L);
+        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
+        assertThat(rows()).isEqualTo("abdefghX");
+    }
+
+    @Test
     void aNewKeyTakesThePlaceOfTheOneThatChangedLongestAgo() {
         write("aX");
         assertThat(rows()).isEqualTo("aXcdefgh");

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
@@ -40,6 +41,8 @@ final class ModelCluster extends ScenarioOperations {
         NEVER_SUSPECTS,
         FORGETS_WHO_JOINS,
         KEEPS_ONE,
+        IGNORES_CONDITIONS,
+        REFUSES_CONDITIONS,
         PULLS_ALL_THE_SAME
     }
 
@@ -74,7 +77,7 @@ final class ModelCluster extends ScenarioOperations {
 
     /** It asks nobody, and so needs nothing of what a running cluster is reached by. */
     ModelCluster(Bug bug, Log log) {
-        super(null, null, null, null, log);
+        super(null, null, null, null, null, log);
         this.timeout = Duration.ofMillis(1_500);
         this.bug = bug;
         NODES.forEach(node -> stores.put(node, new TreeMap<>()));
@@ -102,8 +105,45 @@ final class ModelCluster extends ScenarioOperations {
     void begin() {}
 
     @Override
+    synchronized boolean hasFaults() {
+        return !dead.isEmpty() || !paused.isEmpty() || !cut.isEmpty();
+    }
+
+    @Override
+    synchronized void endSettings() {
+        antiEntropy = true;
+        delivery = true;
+    }
+
+    synchronized boolean hasUsualSettings() {
+        return antiEntropy && delivery;
+    }
+
+    @Override
+    synchronized Read readStrictly(String through, String key) {
+        return new Read(
+                read(through, key).values(), "", "v" + stores.get(through).get(key).version());
+    }
+
+    @Override
+    synchronized Write writeStrictly(
+            String through, String key, String value, @Nullable ConditionHeader condition) {
+        if (condition != null && bug == Bug.REFUSES_CONDITIONS) {
+            return new Write(503, "", "rejected", "", 1000, through + " says: n3 is too old.");
+        }
+        Cell held = stores.get(through).get(key);
+        String expected = held == null ? "*" : "\"v" + held.version() + "\"";
+        return condition == null
+                        || condition.value().equals(expected)
+                        || bug == Bug.IGNORES_CONDITIONS
+                ? store(through, key, value)
+                : new Write(412, "", "condition failed", "", 1000, "");
+    }
+
+    @Override
     synchronized void heal() {
         healed++;
+        cut.clear();
         dead.clear();
         paused.clear();
         antiEntropy = true;
@@ -213,6 +253,9 @@ final class ModelCluster extends ScenarioOperations {
     @Override
     void resendSettings() {}
 
+    @Override
+    void renewFaults() {}
+
     private boolean owns(String node, String key) {
         return ring.preferenceList(Key.utf8(key)).isOwner(new NodeId(node));
     }
@@ -260,8 +303,8 @@ final class ModelCluster extends ScenarioOperations {
         Set<String> several = carts.get(key);
         String one = newest(key);
         return several == null
-                ? new Read(one == null ? List.of() : List.of(one), "")
-                : new Read(List.copyOf(several), "seen");
+                ? new Read(one == null ? List.of() : List.of(one), "", "")
+                : new Read(List.copyOf(several), "seen", "");
     }
 
     @Override
@@ -282,10 +325,11 @@ final class ModelCluster extends ScenarioOperations {
     private synchronized Write store(String through, String key, @Nullable String value) {
         long up = nodes().stream().filter(this::reachable).count();
         if (!reachable(through)) {
-            return new Write(0, "", "no answer", "", 1000);
+            return new Write(0, "", "", "", 1000, through + " did not answer.");
         }
         if (up < 2 && bug != Bug.WRITES_WITHOUT_QUORUM) {
-            return new Write(503, "", "rejected", up + " of 2", 1000);
+            return new Write(
+                    503, "", "rejected", up + " of 2", 1000, through + " says: too few nodes.");
         }
         Cell cell = new Cell(value == null ? "" : value, ++version, value == null);
         for (String node : nodes()) {
@@ -294,7 +338,7 @@ final class ModelCluster extends ScenarioOperations {
                 (gets ? stores : hintsFor).get(node).put(key, cell);
             }
         }
-        return new Write(200, "v" + version, "written", up + " of 2", 1000);
+        return new Write(200, "v" + version, "written", up + " of 2", 1000, "");
     }
 
     private @Nullable String newest(String key) {

@@ -47,7 +47,7 @@ class DashboardScenariosIT extends DashboardFixture {
     /** Returns what does not fit into the window: a part of the steps, or of the table. */
     private static final String OUTSIDE =
             """
-            () => [...document.querySelectorAll('#scenarios, #story-steps li, #copies tr, #stores .shares, #stores .hints')]
+            () => [...document.querySelectorAll('#scenarios, #story-steps li, #copies tr, #stores .shares, #stores .hints, .exchange')]
               .filter(part => {
                 const { top, right, bottom } = part.getBoundingClientRect();
                 return top < 0 || right > innerWidth || bottom > innerHeight || part.scrollWidth > part.clientWidth + 8;
@@ -104,7 +104,9 @@ class DashboardScenariosIT extends DashboardFixture {
 
         Page page = openOnALaptop("/?scenario=" + name);
         seen(page.locator(".verdict")).hasText(run.path("verdict").asString());
-        seen(page.locator("#story-steps > li")).hasCount(run.path("steps").size());
+        seen(page.locator("#story-steps > li:not(:has-text('Heal the cluster'))"))
+                .hasCount(run.path("steps").size() - 2);
+        seen(page.locator("#copies .others")).hasCount(0);
         seen(page.locator("#copies th").first()).hasText(Pattern.compile("^[a-z/]+(-\\d+)?$"));
         assertFits(page);
     }
@@ -129,7 +131,7 @@ class DashboardScenariosIT extends DashboardFixture {
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
         Page page = openOnALaptop("/?scenario=");
-        seen(page.locator(".scenario-list li")).hasCount(9);
+        seen(page.locator(".scenario-list li")).hasCount(10);
         assertFits(page);
         Locator report = page.locator(".report");
         Locator steps = page.locator("#story-steps > li");
@@ -137,13 +139,16 @@ class DashboardScenariosIT extends DashboardFixture {
         page.locator(".wait input").check();
         page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
         seen(next).isFocused();
-        seen(steps).hasCount(8);
+        seen(steps).hasCount(6);
+        seen(page.locator(".ring-panel")).isHidden();
+        seen(page.locator("#stores .disks")).isHidden();
         page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
         BoundingBox message = page.locator(".toast").boundingBox();
         BoundingBox story = report.boundingBox();
         assertThat(message.x).as("it hides no step").isGreaterThan(story.x + story.width);
         assertThat(violations(page)).isEmpty();
-        for (int step = 0; step < 7; step++) {
+        page.keyboard().press("n");
+        for (int step = 0; step < 6; step++) {
             seen(steps.nth(step)).hasAttribute("data-state", "passed", STEP_TIMEOUT);
             seen(next).isEnabled();
             seen(steps.nth(step).locator(".watch")).isVisible();
@@ -158,6 +163,8 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(report.locator(".verdict")).containsText("All 30 writes succeeded while n2 was down.");
         seen(page.locator(".node[data-condition=up]")).hasCount(3);
         assertFits(page);
+        seen(page.locator(".again .wait input")).isChecked();
+        seen(page.locator("#leftover")).isHidden();
         report.getByText("All measurements").click();
         seen(report.locator("dt").first()).containsText("passed in ");
         assertThat(violations(page)).isEmpty();
@@ -184,6 +191,56 @@ class DashboardScenariosIT extends DashboardFixture {
         assertThat(page.url()).endsWith("/?scenario=tombstone");
         page.getByText("All scenarios").click();
         seen(page.locator("#scenario-tombstone")).containsText("aborted");
+    }
+
+    @Test
+    void aClickerLeadsThroughTheLastSeatOnTheBigScreen() {
+        Page page = openOnALaptop("/?scenario=last-seat");
+        page.getByText("Run on the big screen").click();
+        seen(page.locator("main")).containsText("may return to a version before 1.3.0");
+        page.getByText("Run the scenario").click();
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        List<String> keys = List.of("ArrowRight", "PageDown", "Space");
+        List<String> seats = List.of("free", "Ann", "Bob", "free", "Ann", "Ann");
+        Locator title = page.locator("#scenario-step .title");
+        for (int step = 0; step < seats.size(); step++) {
+            seen(page.locator("#next-step")).isEnabled();
+            String before = title.innerText();
+            page.keyboard().press(keys.get(step % keys.size()));
+            seen(title).not().hasText(before);
+            String seat = seats.get(step);
+            seen(page.locator(".node .copy")).hasText(new String[] {seat, seat, seat});
+        }
+        seen(page.locator(".exchange").last()).containsText("412 condition failed");
+        seen(page.locator("#nodes-title .key-name")).hasText("seat-2");
+        assertThat(violations(page)).isEmpty();
+        page.getByText("Finish").click();
+        seen(page.locator("#scenario-step")).containsText("Passed: Without a condition");
+    }
+
+    @Test
+    void aScenarioGuardsItsKeysAndEndsOnlyAfterAQuestion() {
+        Page page = openOnALaptop("/");
+        post("/control/scenarios/shopping-cart?wait=true");
+        page.locator("#next-step").click();
+        seen(page.locator("#story .watch")).containsText("is a cart");
+        String cart =
+                page.locator("#copies tr[data-key^='cart/scenario']")
+                        .first()
+                        .getAttribute("data-key");
+        Page editor = openOnALaptop("/keys?key=" + cart);
+        editor.locator("textarea[name=value]").fill("eggs");
+        editor.locator("button:text-is('Save')").click();
+        seen(editor.locator(".toast"))
+                .containsText("the running scenario needs its keys unchanged");
+
+        page.getByLabel("Kill n2").click();
+        page.locator("#control-question [value=no]").click();
+        page.locator("#heal").click();
+        seen(page.locator("#control-question")).containsText("This ends the scenario");
+        page.locator("#control-question [value=yes]").click();
+
+        seen(page.locator(".verdict")).hasText("Stopped: you healed the network.");
     }
 
     private static void passed(String name, JsonNode report) {

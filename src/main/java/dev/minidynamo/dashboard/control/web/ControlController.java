@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.scenario.Intervention;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
@@ -34,6 +35,7 @@ import org.springframework.web.servlet.ModelAndView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * Controls nodes, links and scenarios, and answers in JSON. {@link FormResponses} turns the answers
@@ -79,10 +81,50 @@ class ControlController {
     @PostMapping("/nodes/{id}/{action}")
     Done act(@PathVariable String id, @PathVariable String action) {
         NodeProcessControl.Action known = NodeProcessControl.Action.of(action);
-        if (forms.isUnconfirmed() && control.stopsWrites(id, known)) {
-            throw new UnconfirmedActionException("Without " + id, action + " " + id);
+        control.requireNode(id);
+        String outage = control.stopsWrites(id, known) ? "Without " + id : null;
+        return intervene(Intervention.of(known, id), outage, () -> control.act(id, known));
+    }
+
+    /**
+     * Changes the nodes or the network, which ends a running scenario. A page asks its user first.
+     *
+     * @param outage if the change stops all writes, the beginning of the warning, such as "Without
+     *     n2"
+     */
+    private Done intervene(
+            Intervention intervention, @Nullable String outage, Supplier<String> change) {
+        String warning =
+                outage == null
+                        ? ""
+                        : outage
+                                + ", too few nodes can reach each other. All writes will be refused"
+                                + " until you undo this.";
+        ScenarioRun run = scenarios.running().orElse(null);
+        if (run != null && forms.canAsk()) {
+            String text =
+                    "The scenario “%s” is running, and cannot go on after this change. "
+                                    .formatted(run.title)
+                            + (intervention.heals()
+                                    ? ""
+                                    : "Its faults stay until you press Heal all. ")
+                            + warning;
+            throw new UnconfirmedActionException(
+                    "This ends the scenario", text.strip(), intervention.action());
         }
-        return new Done(control.act(id, known));
+        if (outage != null && forms.isUnconfirmed()) {
+            throw new UnconfirmedActionException(
+                    "This stops all writes", warning, intervention.action());
+        }
+        return new Done(scenarios.intervene(intervention, change));
+    }
+
+    /** Removes the notice about a node that a scenario has left behind. */
+    @PostMapping("/nodes/{id}/keep")
+    Done keep(@PathVariable String id) {
+        control.requireNode(id);
+        scenarios.keepNode(id);
+        return new Done(id + " stays in the cluster.");
     }
 
     @PostMapping("/nodes/{id}/snapshot")
@@ -98,11 +140,19 @@ class ControlController {
     @PostMapping("/nodes")
     Joined add(@FormOrJson ControlForms.NewNodes form) {
         Integer size = form.clusterSize();
-        String detail =
-                size == null
-                        ? control.add(Objects.requireNonNullElse(form.id(), ""))
-                        : control.growTo(size);
-        return new Joined(true, detail, control.addresses());
+        String id = Objects.requireNonNullElse(form.id(), "");
+        if (size != null && size <= control.addresses().size()) { // nothing changes
+            return new Joined(true, control.growTo(size), control.addresses());
+        }
+        if (scenarios.running().isPresent()) {
+            control.requireJoinPossible();
+        }
+        Done joined =
+                intervene(
+                        new Intervention("add a node", "added a node"),
+                        null,
+                        () -> size == null ? control.add(id) : control.growTo(size));
+        return new Joined(true, joined.detail(), control.addresses());
     }
 
     /**
@@ -111,7 +161,11 @@ class ControlController {
      */
     @PostMapping("/nodes/{id}/remove")
     Done remove(@PathVariable String id, @RequestParam(defaultValue = "false") boolean dead) {
-        return new Done(control.remove(id, dead));
+        control.requireMember(ControlForms.nodeId(id));
+        return intervene(
+                new Intervention("remove " + id, "removed " + id),
+                null,
+                () -> control.remove(id, dead));
     }
 
     @DeleteMapping("/nodes/{id}")
@@ -122,25 +176,29 @@ class ControlController {
     @PostMapping("/links")
     Done injectLinkFault(@FormOrJson ControlForms.Link form) {
         LinkFaultRequest fault = form.fault();
-        if (forms.isUnconfirmed() && control.stopsWrites(fault)) {
-            String ends = fault.a() + " and " + fault.b();
-            throw new UnconfirmedActionException("With no link between " + ends, "cut " + ends);
-        }
-        return new Done(control.injectLinkFault(fault));
+        control.requireNode(fault.a().value());
+        control.requireNode(fault.b().value());
+        String ends = fault.a() + " and " + fault.b();
+        return intervene(
+                fault.drop()
+                        ? new Intervention("cut " + ends, "cut the link between " + ends)
+                        : new Intervention("slow the link", "slowed the link between " + ends),
+                control.stopsWrites(fault) ? "With no link between " + ends : null,
+                () -> control.injectLinkFault(fault));
     }
 
     /** Cuts all links between the first half of the nodes and the others. */
     @PostMapping("/split")
     Done split() {
-        if (forms.isUnconfirmed() && control.splitStopsWrites()) {
-            throw new UnconfirmedActionException("With the network split", "split the network");
-        }
-        return new Done(control.split());
+        return intervene(
+                new Intervention("split the network", "split the network"),
+                control.splitStopsWrites() ? "With the network split" : null,
+                control::split);
     }
 
     @PostMapping("/heal")
     Done heal() {
-        return new Done(control.healAll());
+        return intervene(Intervention.HEAL, null, control::healAll);
     }
 
     @DeleteMapping("/links")
@@ -174,6 +232,11 @@ class ControlController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
         Duration pause = Duration.ofSeconds(form.pauseSeconds());
+        String warning = scenarios.warning(name);
+        if (!warning.isEmpty() && forms.canAsk()) {
+            throw new UnconfirmedActionException(
+                    "This cannot be undone", warning, "run the scenario");
+        }
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
         return scenarios.start(name, form.waits(), pause);
     }

@@ -22,6 +22,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 import org.springframework.web.servlet.support.RequestContextUtils;
+import org.springframework.web.servlet.view.json.JacksonJsonView;
 import org.springframework.web.util.UrlPathHelper;
 
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ import java.util.regex.Pattern;
 /**
  * The results of {@link ControlController} for clients that ask for HTML, such as forms without
  * JavaScript. An action leads back to the page, which shows its result. An action that would stop
- * all writes first needs a confirmation.
+ * all writes or end a scenario first needs a confirmation.
  */
 @ControllerAdvice(assignableTypes = ControlController.class)
 class FormResponses implements ResponseBodyAdvice<Object> {
@@ -70,7 +71,7 @@ class FormResponses implements ResponseBodyAdvice<Object> {
                     case ControlController.Joined joined -> backToPage(true, joined.detail());
                     case ProblemDetail refusal ->
                             backToPage(false, String.valueOf(refusal.getDetail()));
-                    case ScenarioReport report when !reads -> "?scenario=" + report.scenarioName();
+                    case ScenarioReport report when !reads -> pageOf(report);
                     case null, default -> null;
                 };
         if (target == null) {
@@ -91,14 +92,29 @@ class FormResponses implements ResponseBodyAdvice<Object> {
                 && request.getParameter("confirm") == null;
     }
 
-    /** Returns a page whose button repeats the request with the field {@code confirm}. */
+    /** Whether the request comes from a form or a page's script, which can still ask the user. */
+    boolean canAsk() {
+        return isUnconfirmed() || request.getHeader("X-Ask-First") != null;
+    }
+
+    private String pageOf(ScenarioReport report) {
+        String page = origin().startsWith(BigScreenController.PAGE) ? origin() : "";
+        return page + (page.contains("?") ? "&" : "?") + "scenario=" + report.scenarioName();
+    }
+
+    /**
+     * Returns a page whose button repeats the request with the field {@code confirm}. A page's
+     * script gets the question as JSON.
+     */
     ModelAndView confirmation(UnconfirmedActionException asked) {
+        if (!ControlContentNegotiation.acceptsHtml(request)) {
+            return new ModelAndView(new JacksonJsonView(), "question", asked.question);
+        }
         Map<String, String> fields = new LinkedHashMap<>();
         request.getParameterMap().forEach((name, values) -> fields.put(name, values[0]));
         fields.computeIfPresent("from", (_, _) -> origin());
         return new ModelAndView("confirm")
-                .addObject("after", asked.after)
-                .addObject("action", asked.action)
+                .addObject("question", asked.question)
                 .addObject("fields", fields)
                 .addObject("home", home())
                 .addObject("origin", origin());

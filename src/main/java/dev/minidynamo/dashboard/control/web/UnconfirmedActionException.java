@@ -1,19 +1,21 @@
 package dev.minidynamo.dashboard.control.web;
 
-/** A form has asked for an action that would stop all writes, and must confirm it first. */
+import org.springframework.util.StringUtils;
+
+import java.io.Serializable;
+
+/** A page has asked for an action whose consequences the user must confirm first. */
 final class UnconfirmedActionException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The beginning of the warning, such as "Without n2". */
-    final String after;
+    /** The question to the user; {@code action} is the label of its button, such as "Kill n2". */
+    public record Question(String title, String text, String action) implements Serializable {}
 
-    /** The label of the button, such as "kill n2". */
-    final String action;
+    final Question question;
 
-    UnconfirmedActionException(String after, String action) {
-        super(action);
-        this.after = after;
-        this.action = action;
+    UnconfirmedActionException(String title, String text, String action) {
+        super(title);
+        this.question = new Question(title, text, StringUtils.capitalize(action));
     }
 }

@@ -10,6 +10,7 @@ import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 import dev.minidynamo.dashboard.console.ReplicaAnswers;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.HealthView;
@@ -145,7 +146,11 @@ class LiveFragments {
                         .filter(sample.copies()::covers)
                         .map(key -> sample.copies().compare(key, sample.ring()))
                         .toList();
-        return KeyCopiesTable.of(sample, rows, chosen, moment.totalKeys());
+        boolean ofOtherRun =
+                chosen != null
+                        && ScenarioKeyNames.contains(chosen)
+                        && !story.keys().contains(chosen);
+        return KeyCopiesTable.of(sample, rows, ofOtherRun ? null : chosen, moment.totalKeys());
     }
 
     List<Fragment> at(Moment moment, ConsoleFields fields) {
@@ -183,8 +188,14 @@ class LiveFragments {
                         new Fragment("parts/ring", "ring-legend", new RingLegend(heads)),
                         new Fragment("parts/live", "lookup-offer", new LookupOffer(ringKey)),
                         new Fragment(
-                                "parts/live", "copies", new Copies(table.body(), story != null)),
+                                "parts/live",
+                                "copies",
+                                new Copies(
+                                        story == null ? table.body() : table.body().withoutMore(),
+                                        story != null)),
                         ScenarioPart.of(panel),
+                        ScenarioPart.exchanges(story),
+                        ScenarioPart.leftover(scenarios.leftoverNode()),
                         new Fragment(
                                 "parts/live",
                                 "stores",

@@ -1,0 +1,158 @@
+package dev.minidynamo.dashboard.scenario;
+
+import static dev.minidynamo.dashboard.copies.ScenarioKeyNames.withoutRun;
+
+import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.dashboard.scenario.ScenarioClient.Read;
+import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Two clients book a seat that both have read as free: first without a condition, then with one.
+ */
+final class LastSeatScenario implements Scenario.Script {
+
+    static final String WARNING =
+            "This scenario makes conditional writes. Afterwards, no node of this cluster may return"
+                + " to a version before 1.3.0.";
+
+    private static final String FREE = "free";
+
+    /** A client, and the node that coordinates its requests. */
+    private record Customer(String name, String node) {}
+
+    private final ScenarioOperations cluster;
+    private final Customer ann;
+    private final Customer bob;
+    private final String plainSeat;
+    private final String guardedSeat;
+    private final Map<Customer, String> readVersions = new HashMap<>();
+
+    LastSeatScenario(ScenarioOperations cluster) {
+        this.cluster = cluster;
+        this.ann = new Customer("Ann", cluster.nodes().getFirst());
+        this.bob = new Customer("Bob", cluster.nodes().getLast());
+        this.plainSeat = cluster.key("seat-1");
+        this.guardedSeat = cluster.key("seat-2");
+    }
+
+    @Override
+    public List<ScenarioStep> steps() {
+        return List.of(
+                new ScenarioStep(
+                        "Ann and Bob both read that seat-1 is free",
+                        "Both reads are strict, and both are correct.",
+                        this::offerPlainSeat),
+                new ScenarioStep(
+                        "Ann books seat-1",
+                        "The owners store Ann. Bob still believes that the seat is free.",
+                        () -> bookWithoutCondition(ann)),
+                new ScenarioStep(
+                        "Bob books seat-1 too",
+                        "Bob replaces Ann, and both were told that they have the seat. A quorum"
+                            + " does not check what a client has read.",
+                        () -> bookWithoutCondition(bob)),
+                new ScenarioStep(
+                        "Ann and Bob both read that seat-2 is free",
+                        "This time, each of them keeps the version that the read returns.",
+                        this::offerGuardedSeat),
+                new ScenarioStep(
+                        "Ann books seat-2, only if it is unchanged",
+                        "The seat still has the version that Ann has read, so the owners store"
+                            + " Ann.",
+                        this::annWins),
+                new ScenarioStep(
+                        "Bob books seat-2, only if it is unchanged",
+                        "The seat has changed since Bob read it. He gets 412, and Ann keeps the"
+                            + " seat.",
+                        this::bobLoses));
+    }
+
+    private void offerPlainSeat() throws InterruptedException {
+        cluster.awaitNodesHaveTheirKeys();
+        cluster.show(List.of(plainSeat));
+        cluster.checkStored(plainSeat, cluster.writeStrictly(ann.node, plainSeat, FREE, null));
+        bothRead(plainSeat);
+    }
+
+    private void offerGuardedSeat() {
+        cluster.show(List.of(plainSeat, guardedSeat));
+        Write offer = cluster.writeStrictly(ann.node, guardedSeat, FREE, ConditionHeader.IF_ABSENT);
+        cluster.check(
+                offer.acknowledged(),
+                "The cluster did not accept a conditional write. " + offer.why());
+        cluster.evidence(
+                "after this conditional write, no node may return to a version before 1.3.0");
+        bothRead(guardedSeat);
+    }
+
+    private void bothRead(String seat) {
+        for (Customer customer : List.of(ann, bob)) {
+            Read read = read(customer, seat, FREE);
+            readVersions.put(customer, read.version());
+            String request =
+                    "%s reads %s through %s"
+                            .formatted(customer.name, withoutRun(seat), customer.node);
+            cluster.show(ScenarioExchange.of(seat, request, read));
+        }
+        cluster.evidence("both reads returned “free”");
+    }
+
+    private void bookWithoutCondition(Customer customer) {
+        cluster.checkStored(plainSeat, book(customer, plainSeat, null));
+        read(customer, plainSeat, customer.name);
+        cluster.evidence("the booking succeeded, and the seat is " + customer.name + "'s");
+    }
+
+    private void annWins() {
+        cluster.checkStored(guardedSeat, bookIfUnchanged(ann));
+        read(ann, guardedSeat, ann.name);
+        cluster.evidence("the booking succeeded, and the seat is Ann's");
+    }
+
+    private void bobLoses() {
+        Write booking = bookIfUnchanged(bob);
+        cluster.check(
+                booking.status() == 412,
+                booking.describe(guardedSeat) + " It should have got 412.");
+        read(bob, guardedSeat, ann.name);
+        cluster.evidence("the booking got 412, and the seat is still Ann's");
+    }
+
+    private Write bookIfUnchanged(Customer customer) {
+        String version = Objects.requireNonNull(readVersions.get(customer));
+        return book(customer, guardedSeat, ConditionHeader.ifMatch('"' + version + '"'));
+    }
+
+    private Write book(Customer customer, String seat, @Nullable ConditionHeader condition) {
+        Write write = cluster.writeStrictly(customer.node, seat, customer.name, condition);
+        String request =
+                customer.name
+                        + " books "
+                        + withoutRun(seat)
+                        + (condition == null ? "" : " if unchanged");
+        cluster.show(ScenarioExchange.of(seat, request, write));
+        return write;
+    }
+
+    private Read read(Customer customer, String seat, String expected) {
+        Read read = cluster.readStrictly(customer.node, seat);
+        cluster.check(
+                read.values().equals(List.of(expected)),
+                "A read of %s returned %s instead of [%s]."
+                        .formatted(seat, read.values(), expected));
+        return read;
+    }
+
+    @Override
+    public String result() {
+        return "Without a condition, both bookings of seat-1 succeeded, and Ann's was lost. With a"
+                   + " condition, Ann got seat-2, and Bob got 412.";
+    }
+}
