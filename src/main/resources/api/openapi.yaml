@@ -855,6 +855,10 @@ components:
         required: { type: integer }
         consistency: { type: string, enum: [sloppy, strict] }
         latencyMicros: { type: integer, format: int64 }
+        waitedMicros:
+          type: integer
+          format: int64
+          description: How long other writers of the key have delayed a conditional write. Missing if they have not.
         outcome:
           type: string
           enum: [written, conflict, condition failed, rejected, indeterminate, disk full, found, not found, unavailable]

@@ -14,6 +14,7 @@ import java.util.List;
  *
  * @param detail the reason if the node refused the request without asking a replica; most of the
  *     other fields are then missing
+ * @param waitedMicros how long other writers of the key have delayed a conditional write, if at all
  * @param hinted the primaries for which a hint was stored
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -24,6 +25,7 @@ public record ExplainResponse(
         int required,
         @Nullable String consistency,
         long latencyMicros,
+        @Nullable Long waitedMicros,
         @Nullable RequestOutcome outcome,
         @Nullable String why,
         @Nullable Integer acknowledged,

@@ -10,6 +10,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.MerkleTree;
@@ -94,11 +95,8 @@ class StoreConfiguration {
      * and every hint manager through the transport, also those of its own node.
      */
     @Bean
-    QuorumCoordinator quorumCoordinator(
-            NodeContext nodeContext, TimestampGuard timestampGuard, WalStore store) {
-        return loop.call(() ->
-                assembly.quorumCoordinator(
-                        nodeContext, timestampGuard, store.conditionSupporters()));
+    QuorumCoordinator quorumCoordinator(NodeContext nodeContext, TimestampGuard timestampGuard) {
+        return loop.call(() -> assembly.quorumCoordinator(nodeContext, timestampGuard));
     }
 
     /** Starts and stops the parts, and holds the handler that passes requests to them. */
@@ -122,6 +120,12 @@ class StoreConfiguration {
                         quorumCoordinator,
                         transport,
                         timestampGuard));
+    }
+
+    /** Adds compare-and-set, which the paper does not have. */
+    @Bean
+    ConditionalWriteCoordinator conditionalWriteCoordinator(Node node) {
+        return node.conditions();
     }
 
     // ---- what the five parts share

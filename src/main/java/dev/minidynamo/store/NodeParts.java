@@ -3,6 +3,8 @@ package dev.minidynamo.store;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.conditions.ProposalSweeper;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.membership.RingGossip;
@@ -22,6 +24,7 @@ record NodeParts(
         QuorumCoordinator coordinator,
         TimestampGuard timestampGuard,
         TombstoneReaper reaper,
+        ConditionalWriteCoordinator conditions,
         ProposalSweeper sweeper,
         RingGossip gossip,
         RingChangeCoordinator ringChanges) {}

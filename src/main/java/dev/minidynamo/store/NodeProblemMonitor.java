@@ -4,6 +4,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.context.NodeContext;
+import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintStatus;
@@ -39,6 +40,7 @@ public final class NodeProblemMonitor {
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
+    private final MemberSupport memberSupport;
     private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final FailureDetector failureDetector;
@@ -67,6 +69,7 @@ public final class NodeProblemMonitor {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = parts.store();
+        this.memberSupport = parts.conditions().memberSupport();
         this.catchUp = parts.catchUp();
         this.antiEntropy = parts.antiEntropy();
         this.failureDetector = nodeContext.failureDetector();
@@ -179,8 +182,7 @@ public final class NodeProblemMonitor {
 
     /** An older release expects hidden keys on other owners, so anti-entropy with it never ends. */
     private void checkReleases() {
-        List<NodeId> older =
-                ring.peersOf(self).stream().filter(store.conditionSupporters()::isOlder).toList();
+        List<NodeId> older = ring.peersOf(self).stream().filter(memberSupport::isOlder).toList();
         if (!older.isEmpty() && store.cells().hiddenEntries() > 0) {
             add(
                     NodeProblem.OLD_RELEASE,

@@ -112,8 +112,7 @@ class StoreConfigurationTest {
         QuorumCoordinator coordinatorWithAnotherWriter(
                 NodeContext nodeContext, Clock clock, WalStore store) {
             VersionSource versions = new ExactVersionSource(new NodeId("replaced"), clock);
-            return loop.call(() ->
-                    assembly.quorumCoordinator(nodeContext, versions, store.conditionSupporters()));
+            return loop.call(() -> assembly.quorumCoordinator(nodeContext, versions));
         }
     }
 

@@ -19,6 +19,8 @@ import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -40,6 +42,7 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -181,14 +184,19 @@ public final class TestNode implements AutoCloseable {
         HybridLogicalClock hlc = new HybridLogicalClock(clock, 0);
         BatchHeaderExchange identity = identity(clock, hlc);
         transport.connect(config, identity, faults);
+        NodeContext node =
+                new NodeContext(self, ring, clock, loop, this::send, failureDetector(clock));
+        VersionSource versions = new ExactVersionSource(self, clock, hlc);
         coordinator =
                 new QuorumCoordinator(
-                        new NodeContext(
-                                self, ring, clock, loop, this::send, failureDetector(clock)),
-                        new ExactVersionSource(self, clock, hlc),
-                        _ -> true,
-                        new SplittableRandom(),
-                        CoordinatorOptions.of(64 << 20));
+                        node, versions, new SplittableRandom(), CoordinatorOptions.of(64 << 20));
+        ConditionalWriteCoordinator conditions =
+                new ConditionalWriteCoordinator(
+                        node,
+                        coordinator,
+                        versions,
+                        new MemberSupport(self, ring, config.ids(), _ -> {}),
+                        new SplittableRandom());
         String address = config.member(self).address();
         context =
                 new SpringApplicationBuilder(Application.class)
@@ -201,6 +209,7 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean("loop", EventLoop.class, () -> loop);
                             c.registerBean(Clock.class, () -> clock);
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);
+                            c.registerBean(ConditionalWriteCoordinator.class, () -> conditions);
                             c.registerBean(
                                     LocalNodeRingView.class,
                                     () ->
@@ -284,7 +293,8 @@ public final class TestNode implements AutoCloseable {
                         Horizon.NEW,
                         deadEntryCost,
                         full,
-                        ConditionSupport.ALL_MEMBERS);
+                        ConditionSupport.ALL_MEMBERS,
+                        false);
             }
 
             @Override

@@ -137,6 +137,7 @@ public final class ExplainResponseBuilder {
                 request.options().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
                 micros,
+                rounds.waitedMicros() == 0 ? null : (Long) rounds.waitedMicros(),
                 outcome,
                 result.why(),
                 result.acknowledged(),

@@ -1,10 +1,8 @@
 package dev.minidynamo.server.replication;
 
-import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.Horizon;
-
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpParser;
 import org.eclipse.jetty.http.HttpVersion;
@@ -39,14 +37,7 @@ import javax.net.ssl.SSLSocket;
  */
 public final class HttpConnection implements AutoCloseable {
 
-    /** An answer, with the parts of a {@link BatchHeader} that travel as headers of HTTP. */
-    public record Response(
-            int status,
-            byte[] body,
-            @Nullable String horizon,
-            @Nullable String deadEntryCost,
-            boolean full,
-            @Nullable String conditionSupport) {}
+    public record Response(int status, HttpFields headers, byte[] body) {}
 
     /** Shorter than an operation, so that a fallback can still be asked. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -149,21 +140,9 @@ public final class HttpConnection implements AutoCloseable {
 
     /**
      * Sends a POST and reads the answer. {@code head} is the request line and the headers that
-     * never change, each with its line end.
+     * never change, and {@code lines} has the other headers, each with its line end.
      */
-    Response post(byte[] head, BatchHeader header, byte[] body) throws IOException {
-        Horizon horizon = header.horizon();
-        String lines =
-                horizon == null
-                        ? ""
-                        : line(HorizonHeader.NAME, HorizonHeader.format(horizon))
-                                + line(
-                                        DeadEntryCostHeader.NAME,
-                                        DeadEntryCostHeader.format(header.deadEntryCost()))
-                                + line(
-                                        ConditionSupportHeader.NAME,
-                                        ConditionSupportHeader.format(header.conditionSupport()))
-                                + (header.full() ? line(HttpTransport.FULL_HEADER, "true") : "");
+    Response post(byte[] head, String lines, byte[] body) throws IOException {
         byte[] rest =
                 (lines + "Content-Length: " + body.length + "\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII);
@@ -198,17 +177,7 @@ public final class HttpConnection implements AutoCloseable {
             }
         } while (reader.status < 200 || !reader.complete);
         reusable = reader.keepAlive && !read.hasRemaining();
-        return new Response(
-                reader.status,
-                reader.bodyBytes(),
-                reader.horizon,
-                reader.deadEntryCost,
-                reader.full,
-                reader.conditionSupport);
-    }
-
-    private static String line(String name, String value) {
-        return name + ": " + value + "\r\n";
+        return new Response(reader.status, reader.headers, reader.bodyBytes());
     }
 
     /** The part of an answer that has been read. */
@@ -220,20 +189,14 @@ public final class HttpConnection implements AutoCloseable {
         private int expectedBytes;
         private int length;
         private boolean complete = true;
-        private @Nullable String horizon;
-        private @Nullable String deadEntryCost;
-        private boolean full;
-        private @Nullable String conditionSupport;
+        private HttpFields.Mutable headers = HttpFields.build();
         private @Nullable String problem;
 
         void begin() {
             body = new byte[0];
             expectedBytes = MAX_RESPONSE_BYTES;
             length = 0;
-            horizon = null;
-            deadEntryCost = null;
-            full = false;
-            conditionSupport = null;
+            headers = HttpFields.build();
             complete = false;
         }
 
@@ -250,15 +213,8 @@ public final class HttpConnection implements AutoCloseable {
             } else if (field.getHeader() == HttpHeader.CONTENT_LENGTH) {
                 checkLength(field.getLongValue());
                 expectedBytes = (int) Math.min(expectedBytes, field.getLongValue());
-            } else if (field.is(HorizonHeader.NAME)) {
-                horizon = field.getValue();
-            } else if (field.is(DeadEntryCostHeader.NAME)) {
-                deadEntryCost = field.getValue();
-            } else if (field.is(HttpTransport.FULL_HEADER)) {
-                full = field.contains("true");
-            } else if (field.is(ConditionSupportHeader.NAME)) {
-                conditionSupport = field.getValue();
             }
+            headers.add(field);
         }
 
         private void checkLength(long bytes) {

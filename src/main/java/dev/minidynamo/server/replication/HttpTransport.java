@@ -41,11 +41,6 @@ public final class HttpTransport implements Transport, AutoCloseable {
     /** The HTTP header with a random name of the process that sends a batch. */
     public static final String PROCESS_HEADER = "Dynamo-Process";
 
-    /**
-     * The HTTP header with the value {@code true} if the sender of a batch or an answer is full.
-     */
-    static final String FULL_HEADER = "Dynamo-Full";
-
     /** The precision of timeouts. One check of all requests costs less than a timer for each. */
     private static final long TIMEOUT_CHECK_MILLIS = 10;
 

@@ -97,7 +97,7 @@ final class PeerConnection {
             List<RequestBatch.Item> items =
                     requests.stream().map(request -> request.toBatchItem(now)).toList();
             byte[] body = BatchCodec.encode(new RequestBatch(header, items));
-            HttpConnection.Response response = current.post(head, header, body);
+            HttpConnection.Response response = current.post(head, headerLines(header), body);
             lastUseNanos = System.nanoTime();
             if (!current.reusable()) {
                 disconnect();
@@ -174,14 +174,17 @@ final class PeerConnection {
             }
             answer =
                     new BatchAnswer.Replies(
-                            from.with(
-                                    HorizonHeader.parse(response.horizon()),
-                                    DeadEntryCostHeader.parse(response.deadEntryCost()),
-                                    response.full(),
-                                    ConditionSupportHeader.parse(response.conditionSupport())),
-                            replies);
+                            BatchHttpHeaders.read(from, response.headers()), replies);
         }
         return new Result.Answered(answer, sentBytes, response.body().length);
+    }
+
+    private static String headerLines(BatchHeader header) {
+        StringBuilder lines = new StringBuilder();
+        BatchHttpHeaders.write(
+                header,
+                (name, value) -> lines.append(name).append(": ").append(value).append("\r\n"));
+        return lines.toString();
     }
 
     private static Result broken(String detail) {

@@ -85,6 +85,7 @@ final class PendingPeerRequest {
                     case Request.Update update ->
                             update.key().bytes().length + update.change().valueBytes();
                     case Request.Read read -> read.key().bytes().length;
+                    case Request.Turn turn -> turn.key().bytes().length;
                     case Request.Fetch fetch -> Long.BYTES * fetch.tokens().size();
                     case Request.ConfirmTombstones confirm ->
                             OVERHEAD_BYTES * confirm.tombstones().size();

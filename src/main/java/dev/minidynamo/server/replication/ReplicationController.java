@@ -11,9 +11,6 @@ import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
-import dev.minidynamo.store.protocol.ConditionSupport;
-import dev.minidynamo.store.protocol.DeadEntryCost;
-import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
@@ -106,19 +103,13 @@ public final class ReplicationController {
     private void receive(RawRequest request, Consumer<BufferedResponse> respond) {
         String process =
                 Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS_HEADER), "");
-        Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
-        DeadEntryCost cost =
-                DeadEntryCostHeader.parse(request.headers().get(DeadEntryCostHeader.NAME));
-        boolean full = request.headers().contains(HttpTransport.FULL_HEADER, "true");
-        ConditionSupport support =
-                ConditionSupportHeader.parse(request.headers().get(ConditionSupportHeader.NAME));
         ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
             collector =
                     new ReplyCollector(
                             new RequestBatch(
-                                    batch.header().with(horizon, cost, full, support),
+                                    BatchHttpHeaders.read(batch.header(), request.headers()),
                                     batch.items()),
                             process,
                             respond);
@@ -230,18 +221,8 @@ public final class ReplicationController {
             byte[] body = BatchCodec.encode(answer, MAX_RESPONSE_BYTES);
             BufferedResponse response =
                     new BufferedResponse(200).body("application/octet-stream", body);
-            if (answer instanceof BatchAnswer.Replies(BatchHeader header, var _)
-                    && header.horizon() != null) {
-                response.header(HorizonHeader.NAME, HorizonHeader.format(header.horizon()));
-                response.header(
-                        DeadEntryCostHeader.NAME,
-                        DeadEntryCostHeader.format(header.deadEntryCost()));
-                response.header(
-                        ConditionSupportHeader.NAME,
-                        ConditionSupportHeader.format(header.conditionSupport()));
-                if (header.full()) {
-                    response.header(HttpTransport.FULL_HEADER, "true");
-                }
+            if (answer instanceof BatchAnswer.Replies(BatchHeader header, var _)) {
+                BatchHttpHeaders.write(header, response::header);
             }
             respond.accept(response);
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The counters for {@link CoordinatorStatus}. They are used only on the event loop. */
-final class CoordinatorCounters {
+public final class CoordinatorCounters {
 
     private final LatencyWindow readLatency = new LatencyWindow();
     private final LatencyWindow writeLatency = new LatencyWindow();
@@ -77,7 +77,7 @@ final class CoordinatorCounters {
     }
 
     /** A false condition is an ordinary answer, so it does not count among the failed writes. */
-    void countConditionalWrite(WriteOutcome outcome, long nanos) {
+    public void countConditionalWrite(WriteOutcome outcome, long nanos) {
         conditionalWrites = conditionalWrites.plus(outcome);
         if (!(outcome instanceof WriteOutcome.ConditionFailed)) {
             countWrite(QuorumMode.STRICT, outcome, nanos);

@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  * full, so n3 and a hint on n4 have acknowledged a write. If n1 and n2 decided, the key would be
  * missing. {@code FullOwnerRule} exempts clusters without fallbacks.
  */
-final class ReadRound extends RequestRound {
+public final class ReadRound extends RequestRound {
 
     static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
 
@@ -68,7 +68,8 @@ final class ReadRound extends RequestRound {
      *
      * @param neededIfMissing the number of replicas that must answer if none of them holds a copy
      */
-    static ReadRound ofValues(Key key, ReplicaSelector replicas, int needed, int neededIfMissing) {
+    public static ReadRound ofValues(
+            Key key, ReplicaSelector replicas, int needed, int neededIfMissing) {
         return new ReadRound(key, replicas, needed, neededIfMissing, /* keepsValues= */ true);
     }
 
@@ -250,7 +251,7 @@ final class ReadRound extends RequestRound {
     }
 
     /** Returns the reason for the client if the round has failed. */
-    String whyFailed() {
+    public String whyFailed() {
         if (count(node -> BytesInFlight.NO_MEMORY.equals(node.failedWith)) > 0) {
             return BytesInFlight.OVERLOADED;
         }
@@ -281,7 +282,7 @@ final class ReadRound extends RequestRound {
 
     // ---- what the replicas hold
 
-    @Nullable Cell newest() {
+    public @Nullable Cell newest() {
         return newest;
     }
 

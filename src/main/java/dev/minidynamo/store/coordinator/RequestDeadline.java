@@ -5,7 +5,7 @@ import static dev.minidynamo.store.ports.Clock.NANOS_PER_MILLI;
 import dev.minidynamo.store.ports.Clock;
 
 /** The time limits of one request of a client, counted from the creation of this object. */
-final class RequestDeadline {
+public final class RequestDeadline {
 
     private final Clock clock;
     private final long timeoutMillis;
@@ -25,20 +25,24 @@ final class RequestDeadline {
         this.startedWallMillis = clock.wallMillis();
     }
 
-    long timeoutMillis() {
+    public long timeoutMillis() {
         return timeoutMillis;
     }
 
-    long elapsedNanos() {
+    public long elapsedNanos() {
         return clock.monotonicNanos() - startedNanos;
     }
 
+    public long elapsedMillis() {
+        return elapsedNanos() / NANOS_PER_MILLI;
+    }
+
     /** Returns how many whole milliseconds are left before the client's request times out. */
-    long remainingMillis() {
+    public long remainingMillis() {
         return timeoutMillis - (elapsedNanos() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
     }
 
-    boolean hasPassed() {
+    public boolean hasPassed() {
         return remainingMillis() <= 0;
     }
 

@@ -21,7 +21,7 @@ import java.util.List;
  *
  * <p>A test can therefore check the decisions of a round with a list of replies.
  */
-abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
+public abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
 
     /** The owners, followed by the fallbacks that have been chosen so far. */
     final List<RoundParticipant> participants;
@@ -59,7 +59,7 @@ abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
     }
 
     /** Returns whether the round has its quorum, may still get it, or has failed. */
-    final VoteCount.State state() {
+    public final VoteCount.State state() {
         VoteCount.State state = givenUp ? VoteCount.State.IMPOSSIBLE : quorum();
         return state == VoteCount.State.PENDING && expired ? VoteCount.State.IMPOSSIBLE : state;
     }
@@ -93,7 +93,12 @@ abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
         return participants.stream().noneMatch(RoundParticipant::isOpen);
     }
 
-    final ReplicaAnswersReport.Round report() {
+    /** Whether any node has given this answer. */
+    public final boolean hasAnswer(Kind kind) {
+        return participants.stream().anyMatch(node -> node.answer == kind);
+    }
+
+    public final ReplicaAnswersReport.Round report() {
         List<ReplicaAnswer> answers = new ArrayList<>(participants.size());
         for (RoundParticipant node : participants) {
             answers.add(node.report(answerOf(node)));
@@ -102,7 +107,7 @@ abstract sealed class RequestRound permits ReadRound, WriteRound, SweepRound {
     }
 
     /** Reports the rounds of a request; a round that did not take place is null. */
-    static ReplicaAnswersReport reportAll(
+    public static ReplicaAnswersReport reportAll(
             boolean strict,
             ReplicaSelector replicas,
             @Nullable ReadRound read,

@@ -15,9 +15,9 @@ import dev.minidynamo.store.model.ClusterConfig;
  *     that each read gets an answer from at least one replica that has the latest write.
  * @param siblings whether both of two concurrent writes of the key are kept
  */
-record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
+public record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
 
-    static RequiredQuorums ofWrite(
+    public static RequiredQuorums ofWrite(
             OperationOptions options, ClusterConfig cluster, boolean siblings) {
         int meetsAllWrites = cluster.n() - cluster.w() + 1;
         boolean strict =

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * moment before. Example: a write of a waits at the paused n1. Its client repeats it at n2 after
  * the deadline, and then writes b. If n1 gave a its version now, a would win.
  */
-final class VersionAssignment {
+public final class VersionAssignment {
 
     /** How often a write asks for a version again. It waits for a write to disk, or a heartbeat. */
     private static final long RETRY_MILLIS = 10;
@@ -23,14 +23,15 @@ final class VersionAssignment {
     private final VersionSource versionSource;
     private final RoundRunner runner;
 
-    VersionAssignment(OperationOptions options, VersionSource versionSource, RoundRunner runner) {
+    public VersionAssignment(
+            OperationOptions options, VersionSource versionSource, RoundRunner runner) {
         this.options = options;
         this.versionSource = versionSource;
         this.runner = runner;
     }
 
     /** Passes on a new version, or the reason why there is none, unless the ring changes first. */
-    void run(Consumer<Version> assigned, Consumer<String> refused) {
+    public void run(Consumer<Version> assigned, Consumer<String> refused) {
         if (runner.deadline().hasPassed()) {
             refused.accept("the request timed out before the write could be sent");
         } else {

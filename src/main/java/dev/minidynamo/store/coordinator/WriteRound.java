@@ -41,7 +41,7 @@ import java.util.function.Predicate;
  * count (P5). A replica also stops counting if it restarts during the request. It may have lost the
  * write, and caught up with owners that had not stored it yet.
  */
-sealed class WriteRound extends RequestRound permits SiblingWriteRound {
+public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     /** How long the answer to the client waits for a hint that does not count toward W. */
     private static final long UNCOUNTED_HINT_MILLIS = 500;
@@ -60,7 +60,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
      * @param precedingRead the round in which the replicas returned their copies; null if the
      *     request is not strict
      */
-    WriteRound(
+    public WriteRound(
             Request.Write write,
             ReplicaSelector replicas,
             int w,
@@ -138,7 +138,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return state;
     }
 
-    int filled() {
+    public int filled() {
         return WriteQuorumRule.filled(participants, this::fillsPlace);
     }
 
@@ -280,12 +280,16 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return new WriteOutcome.Rejected(why, replicas.reachableCopies(), needed, rounds);
     }
 
-    boolean hasFullDisk() {
+    public boolean hasFullDisk() {
         return participants.stream().anyMatch(node -> node.refusal == Reason.DISK_FULL);
     }
 
     @Override
     Kind answerOf(RoundParticipant node) {
         return node.hasUncountedHint && !node.hasStored() ? Kind.HINTED : node.answer;
+    }
+
+    public Request.Write write() {
+        return write;
     }
 }

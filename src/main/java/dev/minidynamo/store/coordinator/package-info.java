@@ -4,8 +4,7 @@
  * <p>Begin with {@code Put} and {@code Get}, which {@code QuorumCoordinator} starts. Each of their
  * steps is a {@code ReadRound} or a {@code WriteRound}. {@code ReplicaSelector} chooses the nodes
  * of a round, and {@code RoundRunner} sends its messages. Then read {@code ReadRepairer}, and for
- * keys with siblings {@code SiblingPut} and {@code DotChains}. {@code ConditionalPut} builds
- * compare-and-set from the same rounds.
+ * keys with siblings {@code SiblingPut} and {@code DotChains}.
  */
 @NullMarked
 package dev.minidynamo.store.coordinator;

@@ -30,9 +30,16 @@ public record Ballot(Version version, @Nullable Version base) {
         }
     }
 
-    /** Returns the cell for the hidden key. It expires at once, and is removed like a tombstone. */
-    public Cell toCell() {
+    /**
+     * Returns the cell for the hidden key. It expires at once, even if its version is in the future
+     * because the clocks were ahead, and is removed like a tombstone.
+     */
+    public Cell toCell(long nowMillis) {
         byte[] value = base == null ? new byte[0] : new WireWriter(48).version(base).toByteArray();
-        return new Cell.Live(version, value, Cell.DEFAULT_CONTENT_TYPE, version.wallMillis());
+        return new Cell.Live(
+                version,
+                value,
+                Cell.DEFAULT_CONTENT_TYPE,
+                Math.min(nowMillis, version.wallMillis()));
     }
 }

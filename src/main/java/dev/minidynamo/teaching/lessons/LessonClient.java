@@ -1,13 +1,12 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -68,11 +67,13 @@ final class LessonClient {
                 labelOfWrite(value, note),
                 answered,
                 (node, onResult) ->
-                        node.put(
-                                key,
-                                toWrite(value),
-                                options,
-                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
+                        node.coordinator()
+                                .put(
+                                        key,
+                                        toWrite(value),
+                                        options,
+                                        outcome ->
+                                                onResult.accept(RecordedClientResult.of(outcome))));
     }
 
     /** Writes a value only if the key has not changed since the last read. */
@@ -84,10 +85,12 @@ final class LessonClient {
                 labelOfWrite(value, ", if it has not changed since my read"),
                 answered,
                 (node, onResult) ->
-                        node.writeIf(
-                                write,
-                                options,
-                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
+                        node.conditions()
+                                .writeIf(
+                                        write,
+                                        options,
+                                        outcome ->
+                                                onResult.accept(RecordedClientResult.of(outcome))));
     }
 
     private static ValueToWrite toWrite(String value) {
@@ -110,10 +113,12 @@ final class LessonClient {
                 new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key),
                 answered,
                 (node, onResult) ->
-                        node.delete(
-                                key,
-                                options,
-                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
+                        node.coordinator()
+                                .delete(
+                                        key,
+                                        options,
+                                        outcome ->
+                                                onResult.accept(RecordedClientResult.of(outcome))));
     }
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -123,19 +128,21 @@ final class LessonClient {
                 new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?"),
                 answered,
                 (node, onResult) ->
-                        node.get(
-                                key,
-                                options,
-                                outcome -> {
-                                    if (outcome instanceof ReadOutcome.Several found) {
-                                        seen = found.held().context();
-                                    } else if (outcome instanceof ReadOutcome.Value(var cell, _)) {
-                                        unchanged = WriteCondition.matching(cell.version());
-                                    } else if (outcome instanceof ReadOutcome.NotFound) {
-                                        unchanged = WriteCondition.ABSENT;
-                                    }
-                                    onResult.accept(RecordedClientResult.of(key, outcome));
-                                }));
+                        node.coordinator()
+                                .get(
+                                        key,
+                                        options,
+                                        outcome -> {
+                                            if (outcome instanceof ReadOutcome.Several found) {
+                                                seen = found.held().context();
+                                            } else if (outcome
+                                                    instanceof ReadOutcome.Value(var cell, _)) {
+                                                unchanged = WriteCondition.matching(cell.version());
+                                            } else if (outcome instanceof ReadOutcome.NotFound) {
+                                                unchanged = WriteCondition.ABSENT;
+                                            }
+                                            onResult.accept(RecordedClientResult.of(key, outcome));
+                                        }));
     }
 
     private static OperationOptions options(
@@ -151,7 +158,7 @@ final class LessonClient {
             SimNode at,
             MessageLabel question,
             Consumer<MessageLabel> answered,
-            BiConsumer<QuorumCoordinator, Consumer<RecordedClientResult>> call) {
+            BiConsumer<Node, Consumer<RecordedClientResult>> call) {
         boolean[] ended = {false};
         RecordedClientHistory.Request request =
                 recorder.onClientRequest(name, at.index, key, question);
@@ -165,7 +172,7 @@ final class LessonClient {
                 };
         Node node = at.node();
         if (node != null) {
-            Runnable task = () -> call.accept(node.coordinator(), onResult);
+            Runnable task = () -> call.accept(node, onResult);
             cluster.loop.at(cluster.loop.nowNanos(), at.process(), task);
         }
         cluster.after(

@@ -1,12 +1,12 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
@@ -151,7 +151,7 @@ public final class SimConditionalClient {
                         : new ValueToWrite(
                                 request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
         if (condition != null) {
-            running.coordinator()
+            running.conditions()
                     .writeIf(new ConditionalWrite(key, value, condition), options, done);
         } else if (value != null) {
             running.coordinator().put(key, value, options, done);

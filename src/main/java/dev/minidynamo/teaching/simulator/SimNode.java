@@ -81,6 +81,9 @@ public final class SimNode {
     /** Whether requests name their process, which tells two machines of one member apart. */
     boolean sendsProcessName;
 
+    /** False to imitate a release whose conditional writes take no turns with other nodes. */
+    boolean knowsTurns = true;
+
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
@@ -107,7 +110,8 @@ public final class SimNode {
                 sendsHorizon ? header.horizon() : null,
                 sendsHorizon && sendsDeadEntryCost ? header.deadEntryCost() : DeadEntryCost.UNKNOWN,
                 sendsHorizon && sendsDeadEntryCost && header.full(),
-                sendsConditionSupport ? header.conditionSupport() : ConditionSupport.NONE);
+                sendsConditionSupport ? header.conditionSupport() : ConditionSupport.NONE,
+                sendsConditionSupport && knowsTurns);
     }
 
     /** Adds the fields that travel beside a batch. A release that sends no cost reads none. */
@@ -116,7 +120,8 @@ public final class SimNode {
                 sent.horizon(),
                 sendsDeadEntryCost ? sent.deadEntryCost() : DeadEntryCost.UNKNOWN,
                 sendsDeadEntryCost && sent.full(),
-                sent.conditionSupport());
+                sent.conditionSupport(),
+                knowsTurns && sent.knowsTurns());
     }
 
     /** Returns the node if it is running and ready, or else null. */

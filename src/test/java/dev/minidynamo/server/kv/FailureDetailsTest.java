@@ -20,7 +20,8 @@ class FailureDetailsTest {
                     true,
                     Round.NONE,
                     Round.NONE,
-                    List.of(new Step(HiddenKey.BALLOT, true, Round.NONE)));
+                    List.of(new Step(HiddenKey.BALLOT, true, Round.NONE)),
+                    0);
 
     @Test
     void fullNodesNeedDeletesWithoutACondition() {

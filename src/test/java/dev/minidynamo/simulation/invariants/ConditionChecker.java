@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;

@@ -1,21 +1,26 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.conditions.MemberSupport;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Bugs in conditional writes (P18). */
@@ -43,7 +48,7 @@ final class ConditionMutants {
                 mutant(
                         "a conditional write that was proposed is reported as rejected",
                         writingBy((real, write, options, done) ->
-                                real.writeIf(
+                                real.conditions.writeIf(
                                         write,
                                         options,
                                         outcome ->
@@ -61,7 +66,7 @@ final class ConditionMutants {
                 mutant(
                         "a renewal of an expired value is refused before its proposal is settled",
                         writingBy((real, write, options, done) ->
-                                real.writeIf(
+                                real.conditions.writeIf(
                                         new ConditionalWrite(
                                                 write.key(),
                                                 write.value(),
@@ -71,8 +76,8 @@ final class ConditionMutants {
         all.add(
                 mutant(
                         "abandoned proposals are never settled",
-                        MutantSeams.coordinatedBy((real, parts) ->
-                                new ForwardingCoordinator(real, parts) {
+                        coordinatedBy((shipped, _) ->
+                                new ConditionalWriteCoordinator(shipped) {
                                     @Override
                                     public void settle(
                                             Key key,
@@ -93,42 +98,67 @@ final class ConditionMutants {
                                 .anyMatch(PlanStep.ConditionalClient.class::isInstance));
     }
 
+    private static SimNodeFactory coordinatedBy(
+            BiFunction<ConditionalWriteCoordinator, QuorumCoordinator, ConditionalWriteCoordinator>
+                    change) {
+        return (options, environment) ->
+                new SimNodeFactory.Production(options, environment) {
+                    @Override
+                    protected ConditionalWriteCoordinator conditionalWriteCoordinator(
+                            NodeContext nodeContext,
+                            QuorumCoordinator coordinator,
+                            VersionSource versionSource,
+                            MemberSupport support) {
+                        return change.apply(
+                                super.conditionalWriteCoordinator(
+                                        nodeContext, coordinator, versionSource, support),
+                                coordinator);
+                    }
+                };
+    }
+
+    private interface ShippedWriting {
+        void writeIf(ConditionalWrite write, OperationOptions options, Consumer<WriteOutcome> done);
+    }
+
+    private record Shipped(QuorumCoordinator plain, ShippedWriting conditions) {}
+
     private interface Writing {
         void writeIf(
-                QuorumCoordinator real,
+                Shipped real,
                 ConditionalWrite write,
                 OperationOptions options,
                 Consumer<WriteOutcome> done);
     }
 
     private static SimNodeFactory writingBy(Writing change) {
-        return MutantSeams.coordinatedBy((shipped, parts) ->
-                new ForwardingCoordinator(shipped, parts) {
+        return coordinatedBy((shipped, plain) ->
+                new ConditionalWriteCoordinator(shipped) {
                     @Override
                     public void writeIf(
                             ConditionalWrite write,
                             OperationOptions options,
                             Consumer<WriteOutcome> done) {
-                        change.writeIf(real, write, options, done);
+                        change.writeIf(new Shipped(plain, super::writeIf), write, options, done);
                     }
                 });
     }
 
     private static void readThenWrite(
-            QuorumCoordinator real,
+            Shipped real,
             ConditionalWrite write,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
-        real.get(
+        real.plain.get(
                 write.key(),
                 new OperationOptions(options.quorum(), options.mode(), /* timeoutMillis= */ 100),
                 read -> {
                     if (write.value() != null
                             && read instanceof ReadOutcome.Value value
                             && write.condition().holdsFor(value.cell().version())) {
-                        real.put(write.key(), write.value(), options, done);
+                        real.plain.put(write.key(), write.value(), options, done);
                     } else {
-                        real.writeIf(write, options, done);
+                        real.conditions.writeIf(write, options, done);
                     }
                 });
     }

@@ -18,7 +18,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -121,14 +120,12 @@ final class ListMutants {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            NodeContext nodeContext,
-                            VersionSource versionSource,
-                            ConditionSupporters supporters) {
+                            NodeContext nodeContext, VersionSource versionSource) {
                         Transport aligning =
                                 new AligningTransport(
                                         nodeContext.transport(), nodeContext.ring(), seen);
                         return super.quorumCoordinator(
-                                nodeContext.withTransport(aligning), versionSource, supporters);
+                                nodeContext.withTransport(aligning), versionSource);
                     }
                 };
     }

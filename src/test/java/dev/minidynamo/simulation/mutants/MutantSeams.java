@@ -21,7 +21,6 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
-import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -211,11 +210,9 @@ final class MutantSeams {
                 new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
-                            NodeContext nodeContext,
-                            VersionSource versionSource,
-                            ConditionSupporters supporters) {
+                            NodeContext nodeContext, VersionSource versionSource) {
                         return change.wrap(
-                                super.quorumCoordinator(nodeContext, versionSource, supporters),
+                                super.quorumCoordinator(nodeContext, versionSource),
                                 new ForwardingCoordinator.Parts(
                                         options,
                                         environment,

@@ -18,7 +18,6 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.storage.WalStore;
-import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -131,13 +130,10 @@ public final class SizeMutants {
 
         @Override
         public QuorumCoordinator quorumCoordinator(
-                NodeContext nodeContext,
-                VersionSource versionSource,
-                ConditionSupporters supporters) {
+                NodeContext nodeContext, VersionSource versionSource) {
             real = nodeContext.transport();
             return new SimNodeFactory.Production(unlimited, environment)
-                    .quorumCoordinator(
-                            nodeContext.withTransport(this::send), versionSource, supporters);
+                    .quorumCoordinator(nodeContext.withTransport(this::send), versionSource);
         }
 
         private void send(

@@ -8,14 +8,14 @@ import dev.minidynamo.store.coordinator.bulk.BatchLine;
 import dev.minidynamo.store.coordinator.bulk.BatchListener;
 import dev.minidynamo.store.coordinator.bulk.BatchOperation;
 import dev.minidynamo.store.coordinator.bulk.ListOutcome;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.coordinator.waiting.WaitingClient;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.PlanStep;
@@ -78,12 +78,14 @@ public final class StoryClient {
             WriteCondition condition,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
-        send(node ->
-                node.writeIf(
-                        new ConditionalWrite(key, value, condition),
-                        options,
-                        monitor.beginWrite(machine, key, value, condition, options, 0)
-                                .andThen(done)));
+        send(_ ->
+                machine.node()
+                        .conditions()
+                        .writeIf(
+                                new ConditionalWrite(key, value, condition),
+                                options,
+                                monitor.beginWrite(machine, key, value, condition, options, 0)
+                                        .andThen(done)));
     }
 
     public PendingAnswer<ReadOutcome> get(Key key, OperationOptions options) {

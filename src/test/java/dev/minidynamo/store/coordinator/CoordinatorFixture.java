@@ -82,7 +82,6 @@ public final class CoordinatorFixture implements Transport {
                                 this,
                                 failureDetector(clock)),
                         versionSource(new ExactVersionSource(order.getLast(), clock)),
-                        _ -> true,
                         new SplittableRandom(1),
                         CoordinatorOptions.of(64 << 20));
     }

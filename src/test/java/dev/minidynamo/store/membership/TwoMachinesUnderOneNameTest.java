@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.LockAndCounter;
 import dev.minidynamo.store.NodeProblem;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.membership.AddressedMachines.Machine;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
@@ -78,14 +78,14 @@ class TwoMachinesUnderOneNameTest {
 
                     @Override
                     public void writeIf(ConditionalWrite write, Consumer<WriteOutcome> done) {
-                        machine.run(node -> node.coordinator().writeIf(write, w(2, STRICT), done));
+                        machine.run(node -> node.conditions().writeIf(write, w(2, STRICT), done));
                     }
                 });
     }
 
     private static WriteOutcome create(Machine machine, Key key) {
         ConditionalWrite write = new ConditionalWrite(key, text("Ann"), WriteCondition.ABSENT);
-        return machine.ask((node, done) -> node.coordinator().writeIf(write, w(2, STRICT), done));
+        return machine.ask((node, done) -> node.conditions().writeIf(write, w(2, STRICT), done));
     }
 
     /**
@@ -168,8 +168,8 @@ class TwoMachinesUnderOneNameTest {
                         story.happens(
                                 () ->
                                         n1.node()
-                                                .store()
-                                                .conditionSupporters()
+                                                .conditions()
+                                                .memberSupport()
                                                 .isOlder(oldN2.member.id()),
                                 seconds(5)))
                 .isFalse();

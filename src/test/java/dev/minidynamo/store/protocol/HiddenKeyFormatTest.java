@@ -49,7 +49,7 @@ class HiddenKeyFormatTest {
 
     @Test
     void aBallotHoldsItsBaseAndExpiresAtOnce() {
-        assertThat(new Ballot(BALLOT, BASE).toCell()).isEqualTo(cell(ENCODED_BASE, 7));
+        assertThat(new Ballot(BALLOT, BASE).toCell(8)).isEqualTo(cell(ENCODED_BASE, 7));
         assertThat(Ballot.in(cell(ENCODED_BASE, 7))).isEqualTo(new Ballot(BALLOT, BASE));
         assertThat(Ballot.in(cell("", 7))).isEqualTo(new Ballot(BALLOT, null));
     }

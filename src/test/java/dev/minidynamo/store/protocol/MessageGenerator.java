@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Generates messages of every kind from a seed. */
 final class MessageGenerator {
 
-    private static final int KINDS_OF_REQUESTS = 13;
+    private static final int KINDS_OF_REQUESTS = 16;
     private static final int KINDS_OF_REPLIES = 15;
 
     private final Random random;
@@ -71,6 +71,9 @@ final class MessageGenerator {
                             random.nextBoolean(),
                             random.nextInt());
             case 11 -> new Request.Inspect(key());
+            case 13 -> new Request.AskTurn(key(), random.nextLong(), random.nextInt());
+            case 14 -> new Request.EndTurn(key(), random.nextLong());
+            case 15 -> new Request.GrantTurn(key(), random.nextLong());
             default -> new Request.ListInTransit((Request.ListKeys) request(10));
         };
     }

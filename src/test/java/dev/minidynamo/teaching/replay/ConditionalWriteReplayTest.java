@@ -2,11 +2,11 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.node.ReplayNotesJson;
@@ -37,7 +37,7 @@ class ConditionalWriteReplayTest {
                         : new ValueToWrite(name.getBytes(StandardCharsets.UTF_8), "text/plain", 0);
         nodes.node(node)
                 .node()
-                .coordinator()
+                .conditions()
                 .writeIf(
                         new ConditionalWrite(SEAT, value, condition),
                         new OperationOptions(2, QuorumMode.STRICT, 2_000),

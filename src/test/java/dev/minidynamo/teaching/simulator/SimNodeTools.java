@@ -96,6 +96,10 @@ public final class SimNodeTools {
         node.sendsDeadEntryCost = sends;
     }
 
+    public static void setKnowsTurns(SimNode node, boolean knows) {
+        node.knowsTurns = knows;
+    }
+
     public static void setSendsConditionSupport(SimNode node, boolean sends) {
         node.sendsConditionSupport = sends;
     }

@@ -17,11 +17,17 @@ import java.util.List;
  *     more replicas
  * @param steps all rounds of the last attempt of a conditional write, in their order; empty for
  *     other requests
+ * @param waitedMicros how long other writers of the key have delayed a conditional write
  */
-public record ReplicaAnswersReport(boolean strict, Round asked, Round stored, List<Step> steps) {
+public record ReplicaAnswersReport(
+        boolean strict, Round asked, Round stored, List<Step> steps, long waitedMicros) {
 
     public ReplicaAnswersReport(boolean strict, Round asked, Round stored) {
-        this(strict, asked, stored, List.of());
+        this(strict, asked, stored, List.of(), 0);
+    }
+
+    public ReplicaAnswersReport withWait(long micros) {
+        return new ReplicaAnswersReport(strict, asked, stored, steps, micros);
     }
 
     /**

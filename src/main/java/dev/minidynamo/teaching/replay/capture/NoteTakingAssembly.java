@@ -5,11 +5,12 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.state.ConditionSupporters;
 import dev.minidynamo.store.version.VersionSource;
 
 import java.util.List;
@@ -66,10 +67,25 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     @Override
     public QuorumCoordinator quorumCoordinator(
-            NodeContext nodeContext, VersionSource versionSource, ConditionSupporters supporters) {
-        QuorumCoordinator plain = super.quorumCoordinator(nodeContext, versionSource, supporters);
-        return new NoteTakingCoordinator(
-                plain, buffer, () -> noteRingAndFaults(nodeContext.ring()));
+            NodeContext nodeContext, VersionSource versionSource) {
+        return requestNotes(nodeContext)
+                .around(super.quorumCoordinator(nodeContext, versionSource));
+    }
+
+    @Override
+    protected ConditionalWriteCoordinator conditionalWriteCoordinator(
+            NodeContext nodeContext,
+            QuorumCoordinator coordinator,
+            VersionSource versionSource,
+            MemberSupport support) {
+        return requestNotes(nodeContext)
+                .around(
+                        super.conditionalWriteCoordinator(
+                                nodeContext, coordinator, versionSource, support));
+    }
+
+    private ClientRequestNoteTaker requestNotes(NodeContext nodeContext) {
+        return new ClientRequestNoteTaker(buffer, () -> noteRingAndFaults(nodeContext.ring()));
     }
 
     @Override

@@ -7,13 +7,13 @@ import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
 import static dev.minidynamo.simulation.story.StoryTerms.expiring;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
-import static dev.minidynamo.store.coordinator.operation.WriteCondition.ABSENT;
+import static dev.minidynamo.store.extensions.conditions.WriteCondition.ABSENT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StorySetup;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
-import static dev.minidynamo.store.coordinator.operation.WriteCondition.matching;
+import static dev.minidynamo.store.extensions.conditions.WriteCondition.matching;
 import static dev.minidynamo.store.model.HiddenKey.BALLOT;
 import static dev.minidynamo.store.model.HiddenKey.PROPOSAL;
 
@@ -18,8 +18,8 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodeEnvironment;

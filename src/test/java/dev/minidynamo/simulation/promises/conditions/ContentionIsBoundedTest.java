@@ -11,9 +11,9 @@ import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static dev.minidynamo.simulation.story.StoryTerms.text;
 import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
-import static dev.minidynamo.store.coordinator.operation.WriteCondition.ABSENT;
-import static dev.minidynamo.store.coordinator.operation.WriteCondition.PRESENT;
-import static dev.minidynamo.store.coordinator.operation.WriteCondition.matching;
+import static dev.minidynamo.store.extensions.conditions.WriteCondition.ABSENT;
+import static dev.minidynamo.store.extensions.conditions.WriteCondition.PRESENT;
+import static dev.minidynamo.store.extensions.conditions.WriteCondition.matching;
 import static dev.minidynamo.store.model.HiddenKey.BALLOT;
 
 import static org.assertj.core.api.Assertions.assertThat;

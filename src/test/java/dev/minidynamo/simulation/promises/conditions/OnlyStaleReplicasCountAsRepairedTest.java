@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 
 import org.junit.jupiter.api.Test;
 

@@ -19,7 +19,7 @@ import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StorySetup;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
-import dev.minidynamo.store.coordinator.operation.WriteCondition;
+import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.storage.wal.SyncMode;

@@ -1,8 +1,6 @@
-package dev.minidynamo.store;
+package dev.minidynamo.store.extensions.conditions;
 
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.operation.ConditionalWrite;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -15,6 +13,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.VersionSource;
 
 import java.util.List;
 
@@ -23,7 +22,7 @@ import java.util.List;
  * write would otherwise stay undecided until the next conditional write of its key, and would keep
  * the key's tombstone from being removed.
  */
-final class ProposalSweeper {
+public final class ProposalSweeper {
 
     /** A proposal counts as abandoned once it has lasted for a whole period. */
     private static final long PERIOD_MILLIS = 5_000;
@@ -36,25 +35,31 @@ final class ProposalSweeper {
     private final Ring ring;
     private final Scheduler scheduler;
     private final WalStore store;
-    private final QuorumCoordinator coordinator;
+    private final VersionSource versionSource;
+    private final ConditionalWriteCoordinator coordinator;
 
     private Scheduler.Timer timer = () -> {};
     private boolean stopped;
 
-    ProposalSweeper(NodeContext nodeContext, WalStore store, QuorumCoordinator coordinator) {
+    public ProposalSweeper(
+            NodeContext nodeContext,
+            WalStore store,
+            VersionSource versionSource,
+            ConditionalWriteCoordinator coordinator) {
         this.ring = nodeContext.ring();
         this.scheduler = nodeContext.scheduler();
         this.store = store;
+        this.versionSource = versionSource;
         this.coordinator = coordinator;
     }
 
     /** Schedules the next pass, for the proposals that have been made until now. */
-    void start() {
-        long nowMillis = coordinator.versionMillis();
+    public void start() {
+        long nowMillis = versionSource.versionMillis();
         timer = scheduler.after(PERIOD_MILLIS, () -> sweep(HiddenKey.PROPOSAL.range(), nowMillis));
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
         timer.cancel();
     }

@@ -1,5 +1,8 @@
-package dev.minidynamo.store.coordinator.operation;
+package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -1,7 +1,9 @@
-package dev.minidynamo.store.coordinator.operation;
+package dev.minidynamo.store.extensions.conditions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 

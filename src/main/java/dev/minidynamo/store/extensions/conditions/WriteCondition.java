@@ -1,4 +1,4 @@
-package dev.minidynamo.store.coordinator.operation;
+package dev.minidynamo.store.extensions.conditions;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;

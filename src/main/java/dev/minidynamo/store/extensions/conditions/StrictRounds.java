@@ -1,5 +1,11 @@
-package dev.minidynamo.store.coordinator;
+package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.coordinator.ReadRound;
+import dev.minidynamo.store.coordinator.ReplicaSelector;
+import dev.minidynamo.store.coordinator.RequestRound;
+import dev.minidynamo.store.coordinator.RequiredQuorums;
+import dev.minidynamo.store.coordinator.RoundRunner;
+import dev.minidynamo.store.coordinator.WriteRound;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
@@ -17,9 +23,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The reads and writes of one attempt of a {@link ConditionalPut}, on a key and its hidden keys.
- * They are the rounds of strict requests, so each of the three keys behaves as one copy, even if
- * the ring changes or a disk is lost (P5).
+ * The reads and writes of one {@link PaxosAttempt}, on a key and its hidden keys. They are the
+ * rounds of strict requests, so each of the three keys behaves as one copy, even if the ring
+ * changes or a disk is lost (P5).
  */
 final class StrictRounds {
 
@@ -40,6 +46,11 @@ final class StrictRounds {
         }
     }
 
+    /** Is told of each round that has reached its quorum. */
+    interface SuccessListener {
+        void onRound(boolean stored, long millis);
+    }
+
     private record StartedRound(Key key, RequestRound round) {
 
         ReplicaAnswersReport.Step report() {
@@ -52,10 +63,14 @@ final class StrictRounds {
     private final ReplicaSelector replicas;
     private final RequiredQuorums quorums;
     private final RoundRunner runner;
+    private final long waitedNanos;
+    private final SuccessListener onSuccess;
     private final Consumer<String> onFailure;
     private final List<StartedRound> started = new ArrayList<>();
+    private boolean failedForFullDisk;
 
     /**
+     * @param waitedNanos how long other writers have delayed this attempt, for the report
      * @param onFailure gets the reason if a round fails; the round's next step is then left out
      */
     StrictRounds(
@@ -63,12 +78,16 @@ final class StrictRounds {
             OperationOptions options,
             ReplicaSelector replicas,
             RoundRunner runner,
+            long waitedNanos,
+            SuccessListener onSuccess,
             Consumer<String> onFailure) {
         this.key = key;
         this.replicas = replicas;
         this.quorums =
                 RequiredQuorums.ofWrite(options, replicas.config(), replicas.keepsSiblings());
         this.runner = runner;
+        this.waitedNanos = waitedNanos;
+        this.onSuccess = onSuccess;
         this.onFailure = onFailure;
     }
 
@@ -96,7 +115,9 @@ final class StrictRounds {
         started.add(new StartedRound(asked, round));
         runner.run(
                 round,
-                () -> next.accept(new Copies(asked, round.newest(), round)),
+                timed(
+                        /* stores= */ false,
+                        () -> next.accept(new Copies(asked, round.newest(), round))),
                 () -> onFailure.accept(round.whyFailed()));
     }
 
@@ -123,12 +144,26 @@ final class StrictRounds {
     }
 
     private void run(WriteRound round, Runnable next) {
-        started.add(new StartedRound(round.write.key(), round));
-        runner.run(round, next, () -> onFailure.accept(whyFailed(round)));
+        started.add(new StartedRound(round.write().key(), round));
+        runner.run(
+                round,
+                timed(/* stores= */ true, next),
+                () -> {
+                    failedForFullDisk = round.hasFullDisk();
+                    onFailure.accept(whyFailed(round));
+                });
+    }
+
+    private Runnable timed(boolean stores, Runnable next) {
+        long startMillis = runner.deadline().elapsedMillis();
+        return () -> {
+            onSuccess.onRound(stores, runner.deadline().elapsedMillis() - startMillis);
+            next.run();
+        };
     }
 
     private String whyFailed(WriteRound round) {
-        HiddenKey role = HiddenKey.roleOf(round.write.key());
+        HiddenKey role = HiddenKey.roleOf(round.write().key());
         return "too few replicas have stored the "
                 + (role == null ? "key" : role.word())
                 + " ("
@@ -142,17 +177,28 @@ final class StrictRounds {
 
     /** Whether an owner has answered the last round that it holds a newer cell. */
     boolean wasSuperseded() {
-        return started.getLast().round.participants.stream()
-                .anyMatch(node -> node.answer == ReplicaAnswer.Kind.SUPERSEDED);
+        return started.getLast().round.hasAnswer(ReplicaAnswer.Kind.SUPERSEDED);
     }
 
-    /** Whether the last round was a write for which an owner had no space. */
-    boolean hasFullDisk() {
-        return started.getLast().round instanceof WriteRound write && write.hasFullDisk();
+    /** Whether a write has failed, and an owner had no space for it. */
+    boolean failedForFullDisk() {
+        return failedForFullDisk;
+    }
+
+    /**
+     * Adds the rounds of another request to the report, because their result serves this one too.
+     */
+    StrictRounds including(StrictRounds other) {
+        started.addAll(other.started);
+        return this;
     }
 
     /** Reports all rounds so far. The last round stands for the answers to the whole request. */
     ReplicaAnswersReport report() {
+        return reportRounds().withWait(waitedNanos / 1_000);
+    }
+
+    private ReplicaAnswersReport reportRounds() {
         if (started.isEmpty()) {
             return RequestRound.reportAll(quorums.strict(), replicas, null, null);
         }
@@ -160,8 +206,8 @@ final class StrictRounds {
         ReplicaAnswersReport.Step last = steps.getLast();
         return last.stores()
                 ? new ReplicaAnswersReport(
-                        quorums.strict(), steps.getFirst().round(), last.round(), steps)
+                        quorums.strict(), steps.getFirst().round(), last.round(), steps, 0)
                 : new ReplicaAnswersReport(
-                        quorums.strict(), last.round(), ReplicaAnswersReport.Round.NONE, steps);
+                        quorums.strict(), last.round(), ReplicaAnswersReport.Round.NONE, steps, 0);
     }
 }

@@ -1,0 +1,110 @@
+package dev.minidynamo.store.extensions.conditions;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.ConditionSupport;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Knows which members support conditional writes and turns, from the headers of their messages.
+ *
+ * <p>A member that is down must not block conditional writes. So a node saves the supporters, and
+ * learns them from any peer that knows them all. Example: n4 agrees to join, and dies. Only the
+ * leader of the join has heard from n4, and the message that brings the new ring to the others also
+ * vouches for n4.
+ */
+public final class MemberSupport {
+
+    private final NodeId self;
+    private final Ring ring;
+    private final Set<NodeId> supporters;
+    private final Consumer<List<NodeId>> save;
+
+    /**
+     * The last header of each node, even of one that has yet to join. It outweighs other reports.
+     */
+    private final Map<NodeId, BatchHeader> lastHeaders = new TreeMap<>();
+
+    /** The ring for which the headers were last evaluated. */
+    private long evaluatedRing;
+
+    public MemberSupport(NodeId self, Ring ring, List<NodeId> saved, Consumer<List<NodeId>> save) {
+        this.self = self;
+        this.ring = ring;
+        this.supporters = new TreeSet<>(saved);
+        this.save = save;
+        this.evaluatedRing = ring.fingerprint();
+    }
+
+    public void observe(BatchHeader header) {
+        BatchHeader last = lastHeaders.put(header.sender(), header);
+        if (last == null
+                || last.conditionSupport() != header.conditionSupport()
+                || last.ringFingerprint() != header.ringFingerprint()) {
+            evaluate();
+        }
+    }
+
+    /** Returns what this node tells the other members. */
+    public ConditionSupport report() {
+        return unreportedMembers().isEmpty()
+                ? ConditionSupport.ALL_MEMBERS
+                : ConditionSupport.SENDER;
+    }
+
+    /** Whether the last message of a node came from a release without conditional writes. */
+    public boolean isOlder(NodeId node) {
+        BatchHeader last = lastHeaders.get(node);
+        return last != null && last.conditionSupport() == ConditionSupport.NONE;
+    }
+
+    /** An older release refuses a whole batch that contains a message about turns. */
+    boolean knowsTurns(NodeId node) {
+        BatchHeader last = lastHeaders.get(node);
+        return node.equals(self) || (last != null && last.knowsTurns());
+    }
+
+    /** Returns the members that are not known to support conditional writes. */
+    List<NodeId> unreportedMembers() {
+        if (evaluatedRing != ring.fingerprint()) {
+            evaluate();
+        }
+        List<NodeId> unreported = new ArrayList<>();
+        for (NodeId member : ring.nodes()) {
+            if (!member.equals(self) && !supporters.contains(member)) {
+                unreported.add(member);
+            }
+        }
+        return unreported;
+    }
+
+    private void evaluate() {
+        evaluatedRing = ring.fingerprint();
+        boolean vouched = lastHeaders.values().stream().anyMatch(this::vouchesForAll);
+        boolean changed = false;
+        for (NodeId peer : ring.peersOf(self)) {
+            if (isOlder(peer)) {
+                changed |= supporters.remove(peer);
+            } else if (vouched || lastHeaders.containsKey(peer)) {
+                changed |= supporters.add(peer);
+            }
+        }
+        if (changed) {
+            supporters.retainAll(ring.nodes());
+            save.accept(List.copyOf(supporters));
+        }
+    }
+
+    private boolean vouchesForAll(BatchHeader header) {
+        return header.conditionSupport() == ConditionSupport.ALL_MEMBERS
+                && header.ringFingerprint() == ring.fingerprint();
+    }
+}
