@@ -33,7 +33,7 @@ groups:
         annotations: {summary: "The clock of {{ $labels.instance }} differs from the others by {{ $value }} s."}
       - alert: WritesUncertain
         expr: increase(dynamo_operations_total{outcome="indeterminate"}[5m]) > 0
-        annotations: {summary: "Too few replicas acknowledged some writes coordinated by {{ $labels.instance }}."}
+        annotations: {summary: "Some writes coordinated by {{ $labels.instance }} have an unknown outcome, because too few replicas acknowledged them or a conditional write was interrupted."}
       - alert: RequestsFail
         expr: rate(dynamo_http_errors_total{route="keys",status!="412"}[2m]) > 0
         for: 5m

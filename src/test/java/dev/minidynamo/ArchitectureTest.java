@@ -146,6 +146,21 @@ class ArchitectureTest {
                 .contains(Stream.of(inStore).map(name -> ">" + name + "<").toList());
     }
 
+    /** Only the classes at the top of the store, which build and serve a whole node, know both. */
+    @Test
+    void thePartsOfThePaperDoNotDependOnAnExtension() {
+        String store = PackageRules.BASE + ".store";
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage(store + "..")
+                        .and()
+                        .resideOutsideOfPackages(store, store + ".extensions..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage(store + ".extensions.."));
+    }
+
     @Test
     void noPackagesFormACycle() {
         check(slices().matching(PackageRules.BASE + ".(**)").should().beFreeOfCycles());

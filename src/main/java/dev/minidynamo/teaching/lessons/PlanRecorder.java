@@ -242,6 +242,8 @@ public final class PlanRecorder implements SimClients.Invoker {
             case CUT -> node + " and " + other + " cannot reach each other" + time + ".";
             case SLOW_LINK -> "Messages from " + node + " to " + other + " are slow" + time + ".";
             case LOSS -> "Some messages get lost" + time + ".";
+            case LOST_TURNS ->
+                    "Messages about the turns of conditional writers get lost" + time + ".";
             case DUPLICATE -> "Some messages arrive twice" + time + ".";
             case SPLIT -> "The network is split" + time + ".";
             case RESTART_STORM -> "All nodes lose power, and start again.";

@@ -17,9 +17,19 @@ import java.util.List;
  * @param known whether the answer can be compared with those to other requests: the request
  *     succeeded, and the key has at most one value
  * @param version the version that was written or read, or null if there is none
+ * @param waitedMicros how long other writers have delayed a conditional write; 0 from older nodes
  */
 public record RecordedClientResult(
-        MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
+        MessageLabel words,
+        boolean known,
+        @Nullable Version version,
+        boolean strict,
+        long waitedMicros) {
+
+    public RecordedClientResult(
+            MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
+        this(words, known, version, strict, 0);
+    }
 
     public static final RecordedClientResult SILENCE = unknown(MessageLabel.SILENCE);
 
@@ -32,6 +42,16 @@ public record RecordedClientResult(
     }
 
     public static RecordedClientResult of(WriteOutcome outcome) {
+        RecordedClientResult result = withoutWait(outcome);
+        return new RecordedClientResult(
+                result.words,
+                result.known,
+                result.version,
+                result.strict,
+                outcome.rounds().waitedMicros());
+    }
+
+    private static RecordedClientResult withoutWait(WriteOutcome outcome) {
         return switch (outcome) {
             case WriteOutcome.Written done ->
                     new RecordedClientResult(

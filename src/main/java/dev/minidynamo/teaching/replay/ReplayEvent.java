@@ -20,6 +20,7 @@ sealed interface ReplayEvent {
      * @param what the key or, for a write, the key and its new value
      * @param answer the answer of the node, or null if there is none
      * @param storedOn where a successful write is stored; otherwise {@link Storage#NOWHERE}
+     * @param waited whether a conditional write has waited for other writers
      */
     record Request(
             String node,
@@ -27,7 +28,8 @@ sealed interface ReplayEvent {
             String what,
             boolean conditional,
             @Nullable MessageLabel answer,
-            Storage storedOn)
+            Storage storedOn,
+            boolean waited)
             implements ReplayEvent {
 
         boolean isSuccessful() {

@@ -114,10 +114,12 @@ final class ReplayEventExtractor {
                 TimedNote end = answers.get(List.of((long) timed.process(), call));
                 long micros = timed.micros();
                 MessageLabel label = null;
+                boolean waited = false;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
                 if (end != null
                         && end.note() instanceof Note.Told(_, _, RecordedClientResult answer)) {
                     label = answer.words();
+                    waited = answer.waitedMicros() > 0;
                     if (overtakingWrites.mayHaveCaused(answer, key, timed.micros(), end.micros())) {
                         micros = end.micros();
                     }
@@ -136,7 +138,7 @@ final class ReplayEventExtractor {
                         micros,
                         key,
                         new ReplayEvent.Request(
-                                node, operation, what, conditional, label, storage));
+                                node, operation, what, conditional, label, storage, waited));
             }
         }
     }

@@ -100,7 +100,8 @@ final class ReplayNarrator {
                         + request.what()
                         + " through "
                         + node
-                        + (request.conditional() ? ", with a condition." : ".");
+                        + (request.conditional() ? ", with a condition." : ".")
+                        + (request.waited() ? " It waits for another writer of the key." : "");
         MessageLabel answer = request.answer();
         if (answer == null) {
             return sentence + " No answer has been noted.";

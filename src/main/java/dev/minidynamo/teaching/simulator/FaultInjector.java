@@ -61,6 +61,7 @@ public final class FaultInjector {
             case CUT_ONE_WAY -> split(List.of(new int[] {a, b}), millis);
             case FLAP -> flap(fault, cluster.loop.nowMillis() + millis);
             case LOSS -> during(fault, percent -> links.lose((int) percent));
+            case LOST_TURNS -> during(fault, percent -> links.loseTurns((int) percent));
             case DUPLICATE -> during(fault, percent -> links.duplicate((int) percent));
             case SLOW_LINK -> during(fault, late -> links.slow(a, b, late));
             case HOLD -> during(fault, late -> links.hold(a, b, late));

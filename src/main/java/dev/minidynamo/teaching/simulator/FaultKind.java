@@ -119,7 +119,12 @@ public enum FaultKind {
     /** The folder is deleted while the process runs. The files that are open still work. */
     FOLDER_DELETED(FaultGroup.DISKS),
     /** The node restarts with {@code amount} bytes of memory for keys, until all faults end. */
-    SMALL_MEMORY(FaultGroup.PROCESSES);
+    SMALL_MEMORY(FaultGroup.PROCESSES),
+    /**
+     * {@code amount} percent of the messages about turns fail at once, so that conditional writers
+     * collide.
+     */
+    LOST_TURNS(FaultGroup.MESSAGES);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

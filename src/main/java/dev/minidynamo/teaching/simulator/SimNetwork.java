@@ -97,6 +97,7 @@ public final class SimNetwork {
         private final long[][] nextMillis;
         private int lossPercent;
         private int doublePercent;
+        private int lostTurnsPercent;
         private boolean healed;
 
         Links(int nodes) {
@@ -144,6 +145,10 @@ public final class SimNetwork {
             lossPercent = percent;
         }
 
+        public void loseTurns(int percent) {
+            lostTurnsPercent = percent;
+        }
+
         public void duplicate(int percent) {
             doublePercent = percent;
         }
@@ -157,6 +162,7 @@ public final class SimNetwork {
             }
             lossPercent = 0;
             doublePercent = 0;
+            lostTurnsPercent = 0;
             healed = true;
         }
     }
@@ -241,6 +247,9 @@ public final class SimNetwork {
     private void arrive(Call call, byte[] bytes, BatchHeader sent) {
         if (call.to.node() == null) {
             fail(call, Reply.Failure.UNREACHABLE, "connection refused");
+        } else if (call.request instanceof Request.Turn
+                && random.nextInt(100) < links.lostTurnsPercent) {
+            fail(call, Reply.Failure.NOT_SENT, "the message about a turn is lost");
         } else {
             at(0, call.to.process(), () -> receive(call, bytes, sent));
         }

@@ -65,6 +65,7 @@ final class ConditionChecker {
     private final InvariantMonitor monitor;
     private final Map<Key, NavigableMap<Version, Stored>> stored = new HashMap<>();
     private final Map<Key, List<Attempt>> attempts = new TreeMap<>();
+    private final List<RecordedOperation> unconditional = new ArrayList<>();
 
     ConditionChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
@@ -76,6 +77,7 @@ final class ConditionChecker {
     /** A write has reached its coordinator; its condition may be null. */
     void began(RecordedOperation write, WriteCondition condition) {
         if (condition == null) {
+            unconditional.add(write);
             return;
         }
         write.condition = condition;
@@ -153,11 +155,28 @@ final class ConditionChecker {
         Stored previous = before(effect);
         if (previous == null || mustBeSeen(previous, write)) {
             checkNotAfterRefusedRetry(write, effect);
-            if (previous != null && !write.condition.holdsFor(null)) {
+            if (previous != null
+                    && !write.condition.holdsFor(null)
+                    && !overlookedUnstoredWrite(write, previous, effect)) {
                 replacements.add(
                         new Replacement(write, previous.cell.version(), effect.cell.version()));
             }
         }
+    }
+
+    /**
+     * A concurrent write without a condition is acknowledged even if each owner already holds the
+     * newer cell.
+     */
+    private boolean overlookedUnstoredWrite(
+            RecordedOperation write, Stored previous, Stored effect) {
+        return unconditional.stream()
+                .anyMatch(plain ->
+                        plain.key.equals(write.key)
+                                && plain.acknowledged()
+                                && plain.ended > write.began
+                                && plain.version().isNewerThan(previous.cell.version())
+                                && effect.cell.version().isNewerThan(plain.version()));
     }
 
     private boolean conditionHeld(RecordedOperation write, Stored effect) {

@@ -75,6 +75,13 @@ final class ConditionMutants {
                                         done))));
         all.add(
                 mutant(
+                        "the keeper of a key gives every node its turn at once",
+                        MutantSeams.replies((request, reply) ->
+                                request instanceof Request.AskTurn
+                                        ? new Reply.Confirmed(List.of(true))
+                                        : reply)));
+        all.add(
+                mutant(
                         "abandoned proposals are never settled",
                         coordinatedBy((shipped, _) ->
                                 new ConditionalWriteCoordinator(shipped) {

@@ -8,6 +8,7 @@ import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ListChecker;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
 import dev.minidynamo.simulation.invariants.RoomChecker;
+import dev.minidynamo.simulation.invariants.StarvationChecker;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -152,6 +153,7 @@ public final class Simulation {
         finalCheck.check();
         serveAgain();
         listAgain();
+        new StarvationChecker(cluster, monitor).check(this::runFor);
         converge();
         finalCheck.check();
         new ResourceBoundsChecker(cluster).compactAll();

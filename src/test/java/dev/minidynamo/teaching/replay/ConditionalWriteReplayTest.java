@@ -89,6 +89,19 @@ class ConditionalWriteReplayTest {
     }
 
     @Test
+    void onlyTheSecondOfTwoWritersIsSaidToWait() {
+        book(1, "free");
+        send(1, "Ann", WriteCondition.PRESENT);
+        send(1, "Bob", WriteCondition.PRESENT);
+
+        assertThat(nodes.run(400).steps(null))
+                .filteredOn(step -> step.contains("waits for another writer"))
+                .singleElement()
+                .asString()
+                .contains("Bob");
+    }
+
+    @Test
     void aClientsKeyWithTheNameOfABallotStaysAnotherKey() {
         book(1, "Ann");
 

@@ -49,19 +49,26 @@ class ReplayNarratorTest {
                                 "lunch = pizza",
                                 false,
                                 DONE,
-                                new Storage(List.of("n1", "n3"), List.of(), List.of())),
+                                new Storage(List.of("n1", "n3"), List.of(), List.of()),
+                                false),
                         "A client writes lunch = pizza through n1. This is stored on n1 and n3."),
                 says(
                         new ReplayEvent.Request(
-                                "n1", Operation.DELETE, "lunch", false, NO, Storage.NOWHERE),
+                                "n1", Operation.DELETE, "lunch", false, NO, Storage.NOWHERE, false),
                         "A client deletes lunch through n1. n1 answers: too few replicas answer."),
                 says(
                         new ReplayEvent.Request(
-                                "n1", Operation.READ, "lunch", false, FOUND, Storage.NOWHERE),
+                                "n1",
+                                Operation.READ,
+                                "lunch",
+                                false,
+                                FOUND,
+                                Storage.NOWHERE,
+                                false),
                         "A client reads lunch through n1. n1 answers: lunch is pizza."),
                 says(
                         new ReplayEvent.Request(
-                                "n1", Operation.READ, "lunch", false, null, Storage.NOWHERE),
+                                "n1", Operation.READ, "lunch", false, null, Storage.NOWHERE, false),
                         "A client reads lunch through n1. No answer has been noted."),
                 says(
                         hint("lunch = pizza", false, "lunch = pizza"),

@@ -5,6 +5,7 @@ import static dev.minidynamo.teaching.simulator.FaultKind.BACKUP_COPIED_OVER;
 import static dev.minidynamo.teaching.simulator.FaultKind.FOLDER_DELETED;
 import static dev.minidynamo.teaching.simulator.FaultKind.FORKED_FOLDER;
 import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
+import static dev.minidynamo.teaching.simulator.FaultKind.LOST_TURNS;
 import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
 import static dev.minidynamo.teaching.simulator.FaultKind.SMALL_MEMORY;
 import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
@@ -58,7 +59,8 @@ public final class PlanGenerator {
                     BACKUP_COPIED_OVER,
                     FORKED_FOLDER,
                     FOLDER_DELETED,
-                    SMALL_MEMORY);
+                    SMALL_MEMORY,
+                    LOST_TURNS);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 

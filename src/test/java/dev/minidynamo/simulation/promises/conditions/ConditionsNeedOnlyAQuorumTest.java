@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.ConditionSupport;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import org.junit.jupiter.api.DisplayName;
@@ -77,13 +78,15 @@ class ConditionsNeedOnlyAQuorumTest {
     }
 
     @Test
-    void aWriteWaitsForTheFirstReportOfANodeThatHasJustJoined() {
+    void aMemberKnowsOfANewcomersSupportAsSoonAsItHasTheNewRing() {
         Story story = Story.ofNodes(3).spares(1).start();
         story.startNewcomer(N4);
         story.waitFor(seconds(2));
         story.beginRingChange(N1, joining(N4));
         story.waitUntil(() -> story.node(N2).ring().contains(id(N4)), seconds(5));
 
+        assertThat(story.node(N2).conditions().memberSupport().report())
+                .isEqualTo(ConditionSupport.ALL_MEMBERS);
         assertThat(create(story, N2, SEAT)).isWritten();
     }
 

@@ -1,0 +1,119 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * P18: no conditional writer starves. After the healing, up to three members keep writing one key,
+ * and the last of them is further away. Each write has to succeed, and may be overtaken only a few
+ * times.
+ */
+public final class StarvationChecker {
+
+    private static final int FIRST_ID = PlanStep.Request.SERVED - 1_000;
+    private static final int WRITES = 12;
+
+    /** Each rival may have one turn, and one more while the request for a turn is on its way. */
+    private static final int MAX_OVERTAKING_WRITES = 6;
+
+    private final SimCluster cluster;
+    private final ClientHistoryChecker history;
+    private final int key;
+    private int begun;
+    private int written;
+
+    public StarvationChecker(SimCluster cluster, InvariantMonitor monitor) {
+        this.cluster = cluster;
+        this.history = monitor.history();
+        this.key = cluster.spec.keys() - 1;
+    }
+
+    /** Does nothing unless the plan has conditional writes, and its last ring still allows them. */
+    public void check(LongConsumer runFor) {
+        List<SimNode> writers = cluster.members().stream().limit(3).toList();
+        ClusterConfig config = writers.getFirst().node().ring().members().config();
+        if (cluster.plan.steps().stream().noneMatch(PlanStep.ConditionalClient.class::isInstance)
+                || config.r() + config.w() <= config.n()) {
+            return;
+        }
+        cluster.members()
+                .forEach(other ->
+                        cluster.network.links().slow(writers.getLast().index, other.index, 2));
+        writers.forEach(node -> keepWriting(node, config.w()));
+        runFor.accept(3_000);
+        cluster.network.links().heal();
+        InvariantViolation.check(
+                written == WRITES,
+                "P18",
+                () -> "only " + written + " contending writes have ended");
+        for (SimNode node : writers) {
+            InvariantViolation.check(
+                    node.node().conditions().busyKeys() == 0,
+                    "I11",
+                    () -> node.id + " keeps the queue of an idle key");
+        }
+    }
+
+    private void keepWriting(SimNode node, int w) {
+        PlanStep.Request request =
+                new PlanStep.Request(
+                        cluster.loop.nowMillis(),
+                        FIRST_ID + begun++,
+                        PlanStep.Verb.PUT,
+                        node.index,
+                        key,
+                        true,
+                        0,
+                        20,
+                        0,
+                        0);
+        ConditionalWrite write =
+                new ConditionalWrite(
+                        cluster.keys.get(key),
+                        new ValueToWrite(request.value(), Cell.DEFAULT_CONTENT_TYPE, 0),
+                        _ -> true);
+        int writtenBefore = written;
+        Consumer<WriteOutcome> next =
+                outcome -> {
+                    int overtaking = written - writtenBefore;
+                    InvariantViolation.check(
+                            outcome instanceof WriteOutcome.Written
+                                    && overtaking <= MAX_OVERTAKING_WRITES,
+                            "P18",
+                            () ->
+                                    "a writer at "
+                                            + node.id
+                                            + " has waited for "
+                                            + overtaking
+                                            + " writes, and got "
+                                            + outcome);
+                    written++;
+                    if (begun < WRITES) {
+                        keepWriting(node, w);
+                    }
+                };
+        cluster.loop.at(
+                cluster.loop.nowNanos(),
+                node.process(),
+                () ->
+                        node.node()
+                                .conditions()
+                                .writeIf(
+                                        write,
+                                        new OperationOptions(w, QuorumMode.STRICT, 1_000),
+                                        history.beginWrite(request, write.condition())
+                                                .andThen(next)));
+    }
+}
