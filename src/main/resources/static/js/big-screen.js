@@ -30,6 +30,8 @@ if (showsRing) {
   startWalk();
 }
 on("acted", followLastRequest);
+on("redirected", ({ form, address }) => form.id === "console-form" && keepLastGet(address.searchParams));
+document.getElementById("console-key").addEventListener("input", () => keepLastGet(new URLSearchParams()));
 for (const news of ["snapshot", "delta"]) on(news, adjust);
 document.addEventListener("keydown", press);
 addEventListener("resize", fitAll);
@@ -72,6 +74,19 @@ function stayWithScenario() {
   address.searchParams.set("scenario", run);
   history.replaceState(null, "", address);
   followInstead(screenQuery());
+}
+
+/**
+ * Offers the condition for the last Get of this tab. The stream cannot bring it, because all tabs share the answers.
+ * @param {URLSearchParams} query the fields of the Get; without them, the offer is withdrawn
+ */
+function keepLastGet(query) {
+  const { seenOf, seen, ifUnchanged } = document.getElementById("console-form").elements;
+  seenOf.value = query.get("seenOf") ?? "";
+  seen.value = query.get("seen") ?? "";
+  ifUnchanged.checked &&= query.has("seenOf");
+  document.getElementById("last-get").hidden = !query.has("seenOf");
+  fitAll();
 }
 
 /** Tells screen readers the newest answer. */

@@ -31,6 +31,7 @@ function showAnswer() {
   const { top, bottom } = document.getElementById("console-form").getBoundingClientRect();
   if (bottom < 0 || top > innerHeight) return;
   const result = document.getElementById("console-result");
+  result.querySelector("#last-get")?.scrollIntoView({ block: "nearest" });
   (result.querySelector(".value") ?? result.querySelector(".headline"))?.scrollIntoView({ block: "nearest" });
 }
 

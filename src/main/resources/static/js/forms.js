@@ -85,6 +85,7 @@ async function act(form, body, action, headers) {
   const told = await answer.json().catch(() => ({}));
   if (told.question) return told.question;
   if (!answer.ok || !form.dataset.quiet) toast(told.detail ?? `Status ${answer.status}`, answer.ok);
+  if (answer.redirected) tell("redirected", { form, address: new URL(answer.url) });
   tell("acted", form);
   if (answer.ok && form.dataset.then) await fetchPart(`${form.dataset.then}`, `${form.dataset.then}-result`);
 }

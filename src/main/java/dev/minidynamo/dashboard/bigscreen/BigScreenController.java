@@ -7,7 +7,9 @@ import dev.minidynamo.dashboard.console.ConsoleChoices;
 import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
+import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.LastGet;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
@@ -271,15 +273,17 @@ public class BigScreenController {
         if (request.deletes() && request.context().isEmpty()) {
             request = request.withContext(history.contextOfLastRead(key));
         }
-        history.add(request, console.run(request), poller.snapshot());
+        ConsoleResult result = console.run(request);
+        history.add(request, result, poller.snapshot());
         poller.pollSoon();
         // The address is relative, because a proxy may serve the dashboard below another path.
         String page =
-                "%s?node=%s&mode=%s"
+                "%s?node=%s&mode=%s%s"
                         .formatted(
                                 PAGE,
                                 EncodedKey.encode(request.node()),
-                                EncodedKey.encode(request.mode()));
+                                EncodedKey.encode(request.mode()),
+                                LastGet.after(request, result, poller.snapshot()).asParameters());
         RedirectView redirect = new RedirectView(layout.showsRing() ? page + "&show=ring" : page);
         redirect.setStatusCode(HttpStatus.SEE_OTHER);
         redirect.setExposeModelAttributes(false);

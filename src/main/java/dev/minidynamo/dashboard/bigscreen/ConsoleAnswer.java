@@ -9,11 +9,16 @@ import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.dashboard.console.KeptMetadata;
+import dev.minidynamo.dashboard.console.ResponseExplainer;
+import dev.minidynamo.dashboard.console.ResponseExplainer.EarlierPut;
+import dev.minidynamo.dashboard.console.ResponseExplanation;
+import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,6 +39,7 @@ public record ConsoleAnswer(
         @Nullable ValueLabel written,
         String node,
         String mode,
+        boolean conditional,
         Outcome outcome,
         List<ValueLabel> found,
         String why,
@@ -48,46 +54,47 @@ public record ConsoleAnswer(
     /** The limit of a name or a sentence, which can repeat whatever a user has sent. */
     static final int MAX_TEXT_LENGTH = 200;
 
-    /** What the client has learned. */
-    public enum Outcome {
-        STORED,
-        DELETED,
-        FOUND,
-        /** A read has missed a write that the dashboard knows of. */
-        OLD,
-        NOT_FOUND,
-        REFUSED,
-        /** The write has failed, but may still take effect. */
-        UNCERTAIN,
-        /** The request could not be sent, or the node did not answer. */
-        FAILED;
-
-        public String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-    }
-
     /** Describes an answer, which follows the {@code earlier} ones about the same key. */
     static ConsoleAnswer of(
             ConsoleForm form,
             ConsoleResult result,
             ClusterSnapshot cluster,
             List<ConsoleAnswer> earlier) {
-        AnswerExplainer explainer = new AnswerExplainer(form, result, cluster, earlier);
         ExplainResponse response = result.response();
+        ResponseExplanation explanation =
+                response == null
+                        ? ResponseExplanation.of(Outcome.FAILED, result.headline())
+                        : new ResponseExplainer(form, response, cluster, putsAmong(earlier))
+                                .explain();
         return new ConsoleAnswer(
                 form.key().key(),
                 verb(form),
                 form.puts() && form.context().isEmpty() ? ValueLabel.ofText(form.value()) : null,
                 ValueTextDecoder.truncate(form.node(), MAX_TEXT_LENGTH),
                 ValueTextDecoder.truncate(form.mode(), MAX_TEXT_LENGTH),
-                explainer.outcome(),
+                form.isConditional(),
+                explanation.outcome(),
                 response == null ? List.of() : ValueLabel.of(response),
-                ValueTextDecoder.truncate(explainer.why(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(explanation.reason(), MAX_TEXT_LENGTH),
                 response == null ? 0 : requireNonNullElse(response.writtenAtMillis(), 0L),
                 response == null ? "" : requireNonNullElse(response.context(), ""),
                 merged(result),
                 result.kept(form));
+    }
+
+    /** A conditional write has seen the value that it replaces, so that value is not lost. */
+    private static List<EarlierPut> putsAmong(List<ConsoleAnswer> answers) {
+        List<EarlierPut> puts = new ArrayList<>();
+        for (ConsoleAnswer answer : answers) {
+            boolean stored = answer.outcome == Outcome.STORED;
+            if (answer.conditional && (stored || answer.outcome == Outcome.DELETED)) {
+                puts.clear();
+            }
+            if (stored && answer.written != null) {
+                puts.add(new EarlierPut(answer.written, answer.versionMillis));
+            }
+        }
+        return puts;
     }
 
     private static String verb(ConsoleForm form) {
@@ -95,6 +102,9 @@ public record ConsoleAnswer(
             return "Merge";
         }
         String verb = form.reads() ? "Get" : form.puts() ? "Put" : "Delete";
+        if (form.isConditional()) {
+            return "Conditional " + verb.toLowerCase(Locale.ROOT);
+        }
         return form.mode().equals("strict") ? "Strict " + verb.toLowerCase(Locale.ROOT) : verb;
     }
 

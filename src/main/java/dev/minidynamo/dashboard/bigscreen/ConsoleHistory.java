@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.bigscreen;
 
-import dev.minidynamo.dashboard.bigscreen.ConsoleAnswer.Outcome;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.console.ResponseExplanation.Outcome;
 import dev.minidynamo.store.model.Key;
 
 import org.springframework.stereotype.Component;

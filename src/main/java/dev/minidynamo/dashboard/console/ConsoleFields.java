@@ -20,6 +20,7 @@ import java.util.Locale;
  *     their field Value is also empty after a Get
  * @param filledKey the encoded key that the page has entered into the field Key
  * @param confirm present if the user has confirmed the {@link ConsoleQuestion}
+ * @param seenOf with {@code seen} and {@code ifUnchanged}, the {@link LastGet}
  */
 public record ConsoleFields(
         @Nullable String operation,
@@ -37,7 +38,10 @@ public record ConsoleFields(
         @Nullable Long keptExpiry,
         @Nullable Boolean valueRequired,
         @Nullable String filledKey,
-        @Nullable String confirm) {
+        @Nullable String confirm,
+        @Nullable String seenOf,
+        @Nullable String seen,
+        @Nullable Boolean ifUnchanged) {
 
     public EncodedKey encodedKey() {
         return EncodedKey.of(requireNonNullElse(key, ""), requireNonNullElse(keyEncoded, ""));
@@ -56,6 +60,9 @@ public record ConsoleFields(
                 key,
                 keyEncoded,
                 value,
+                null,
+                null,
+                null,
                 null,
                 null,
                 null,
@@ -89,7 +96,11 @@ public record ConsoleFields(
                                 requireNonNullElse(keptType, ""),
                                 requireNonNullElse(keptExpiry, 0L))
                         : KeptMetadata.NONE,
-                Boolean.TRUE.equals(valueRequired));
+                Boolean.TRUE.equals(valueRequired),
+                new LastGet(
+                        requireNonNullElse(seenOf, ""),
+                        new SeenVersion(requireNonNullElse(seen, "")),
+                        Boolean.TRUE.equals(ifUnchanged)));
     }
 
     private static String firstRunningNode(ClusterSnapshot cluster) {

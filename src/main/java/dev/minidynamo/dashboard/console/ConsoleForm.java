@@ -3,8 +3,11 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -28,7 +31,8 @@ public record ConsoleForm(
         String mode,
         String context,
         KeptMetadata kept,
-        boolean valueRequired) {
+        boolean valueRequired,
+        LastGet lastGet) {
 
     /**
      * The maximum size of a value in the arguments of curl, in bytes. A longer value is piped.
@@ -48,10 +52,41 @@ public record ConsoleForm(
         return operation.equals("delete");
     }
 
+    public boolean isConditional() {
+        return !reads() && lastGet.ifUnchanged();
+    }
+
+    /**
+     * Returns the condition, if any; throws {@link IllegalArgumentException} if the key was not
+     * read.
+     */
+    @Nullable ConditionHeader condition() {
+        if (!isConditional()) {
+            return null;
+        }
+        if (!lastGet.isOf(key)) {
+            throw new IllegalArgumentException(
+                    "The condition needs a Get of this key, so nothing was changed. Press Get"
+                        + " first.");
+        }
+        return lastGet.seen().header();
+    }
+
     /** Returns the same request with the context of a read. */
     public ConsoleForm withContext(String read) {
         return new ConsoleForm(
-                operation, node, key, value, format, r, w, mode, read, kept, valueRequired);
+                operation,
+                node,
+                key,
+                value,
+                format,
+                r,
+                w,
+                mode,
+                read,
+                kept,
+                valueRequired,
+                lastGet);
     }
 
     /** Returns the request; throws {@link IllegalArgumentException} if a field is not valid. */
@@ -71,7 +106,8 @@ public record ConsoleForm(
     }
 
     KeyQuery query() {
-        return (reads() ? KeyQuery.NONE.r(r) : KeyQuery.NONE.w(w)).mode(mode);
+        return (reads() ? KeyQuery.NONE.r(r) : KeyQuery.NONE.w(w))
+                .mode(isConditional() ? "strict" : mode);
     }
 
     private String contentType() {
@@ -95,6 +131,10 @@ public record ConsoleForm(
         String curl = withToken ? "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\" " : "curl ";
         if (!reads() && !context.isEmpty()) {
             curl += "-H " + quoted(KeyHeaders.CONTEXT + ": " + context) + " ";
+        }
+        ConditionHeader condition = condition();
+        if (condition != null) {
+            curl += "-H " + quoted(condition.name() + ": " + condition.value()) + " ";
         }
         KeyLine request = request();
         String url = quoted(server + query().pathOf(request));

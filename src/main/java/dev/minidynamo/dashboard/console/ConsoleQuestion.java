@@ -23,7 +23,9 @@ public record ConsoleQuestion(EncodedKey key, boolean deletes) {
         try {
             ConsoleForm form = fields.request(cluster);
             boolean answered =
-                    key.encoded().equals(fields.contextOf()) || !form.context().isEmpty();
+                    key.encoded().equals(fields.contextOf())
+                            || !form.context().isEmpty()
+                            || form.lastGet().isOf(key);
             boolean asks =
                     form.deletes() || (form.puts() && !answered && mayReplace(key.key(), cluster));
             return asks ? new ConsoleQuestion(key, form.deletes()) : null;

@@ -80,7 +80,7 @@ public class ConsoleService {
             curl = form.curl(url(form.node()), http.hasApiToken());
             ServerAnswer answer =
                     KeyClient.ofNode(http, node, REQUEST_TIMEOUT)
-                            .send(request, form.query().explained());
+                            .send(request, form.query().explained(), form.condition());
             return ConsoleResult.of(form, answer.http(), curl, poller.snapshot());
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
@@ -156,7 +156,8 @@ public class ConsoleService {
                         poller.snapshot().mode(),
                         /* context= */ "",
                         KeptMetadata.NONE,
-                        /* valueRequired= */ false);
+                        /* valueRequired= */ false,
+                        LastGet.NONE);
         return run(put).good();
     }
 }

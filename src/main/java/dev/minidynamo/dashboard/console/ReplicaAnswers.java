@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.api.ExplainResponse;
+import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.dashboard.console.ConsoleResult.Row;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 
@@ -22,7 +23,11 @@ public record ReplicaAnswers(String id, Map<String, List<Row>> rounds, @Nullable
     static ReplicaAnswers of(String id, ConsoleResult result) {
         ExplainResponse response = result.response();
         return new ReplicaAnswers(
-                id, result.rounds(), response == null ? null : response.version());
+                id,
+                result.rounds(),
+                response == null || response.outcome() == RequestOutcome.CONDITION_FAILED
+                        ? null
+                        : response.version());
     }
 
     boolean hasPending() {

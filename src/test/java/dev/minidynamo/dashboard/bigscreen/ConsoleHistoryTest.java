@@ -15,6 +15,7 @@ import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleForms;
 import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.console.ResponseExplanation;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.store.model.Key;
 
@@ -113,7 +114,7 @@ sloppy put n3    | written       | n1:hinted n2:hinted n4:ack n3:ack:n2  | store
 strict delete n1 | written       | n1:ack n2:ack n4:hinted               | deleted: It went to n1 and n2, with a hint for n4.
 strict put n4    | rejected      | n1:down n2:down n4:unasked            | refused: It needed 2 of the 3 owners, but n4 could not reach n1 and n2.
 strict put n4    | rejected      | n1:down n2:refused n4:newest          | refused: The newest version is a delete.
-sloppy put n1    | indeterminate | n1:ack n2:failed n4:failed            | uncertain: As in the console.
+sloppy put n1    | indeterminate | n1:ack n2:failed n4:failed            | uncertain: Stored on 1 replica, but W=2. The write may still take effect later.
 sloppy get n3    | found         | n1:newest n2:pending n4:newest        | found: n3 is not an owner, so it got the answers of n1 and n4.
 sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not found: n1 and n2 answered, and the newest version is a delete.
 """)
@@ -152,7 +153,7 @@ sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not f
     void aReadThatHasMissedAHintIsOldAndSaysWhy(String mode, String why) {
         cluster = new SampleCopies().hint("lunch", "cake", 4_000, "n3", "n1").in(cluster);
         ConsoleAnswer answer = answer(mode + " get n1", "found", "n1:newest n2:newest n4:pending");
-        assertThat(answer.outcome()).isEqualTo(ConsoleAnswer.Outcome.OLD);
+        assertThat(answer.outcome()).isEqualTo(ResponseExplanation.Outcome.OLD);
         assertThat(answer.why()).isEqualTo(why);
     }
 

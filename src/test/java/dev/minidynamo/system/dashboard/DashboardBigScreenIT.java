@@ -137,4 +137,29 @@ class DashboardBigScreenIT extends DashboardFixture {
         screen.page().waitForResponse("**/big-screen?show=ring", screen.find("#heal")::click);
         seen(screen.find("#key-mark")).hasText("by-form");
     }
+
+    @Test
+    void eachTabWritesOnlyIfTheKeyIsUnchangedSinceItsOwnGet() {
+        cluster.ids().forEach(cluster::awaitAcquainted);
+        BigScreenPage bob = BigScreenPage.open(chromium, cluster, 1024, 768);
+        bob.get("n2", "last-seat");
+        bob.find("#if-unchanged").check();
+        Page ann = live().page();
+        ann.locator("#console-key").fill("last-seat");
+        ann.locator("#console-form [value=get]").click();
+        ann.locator("#if-unchanged").check();
+        ann.locator("#console-value").fill("Ann");
+        ann.locator("#console-form [value=put]").click();
+        seen(ann.locator("#console-result")).containsText("Stored. The key had no value");
+        ann.locator("#console-form [value=get]").click();
+        seen(ann.locator("#console-result .value")).hasText("Ann");
+
+        bob.find("#console-value").fill("Bob");
+        bob.find("#console-form [value=put]").click();
+
+        bob.shows(bob.answer("Conditional put Bob"), "refused 412: no value was expected");
+        seen(bob.find("#if-unchanged")).isChecked();
+        bob.isLegible();
+        assertThat(cluster.get("n3", "last-seat")).isEqualTo("Ann");
+    }
 }

@@ -44,7 +44,9 @@ public class KeyChangeService {
             throw new KeysException("Choose the value to keep, or upload a file.");
         }
         EditedValue value = EditedValue.of(form, base, upload, System.currentTimeMillis());
-        if (base != null && stored.values().size() == 1) {
+        // Two clients that both raise a counter from 5 to 6 must not both hear that it is saved.
+        boolean conditionDecides = changed && form.isConditional();
+        if (base != null && stored.values().size() == 1 && !conditionDecides) {
             if (changed && value.isRepetitionOf(base)) {
                 return new Done("Saved.");
             }
@@ -64,8 +66,7 @@ public class KeyChangeService {
             return new Refusal(
                     Refusal.Kind.INVALID_JSON, jsonProblem + " Nothing was saved." + note, form);
         }
-        editor.write(stored, value);
-        return new Done("Saved.");
+        return editor.write(stored, form, value);
     }
 
     public ChangeOutcome delete(StoredKey stored, ValueForm form) {
@@ -77,15 +78,16 @@ public class KeyChangeService {
         if (hasNews(stored, elsewhere, form)) {
             return conflict(stored, form, elsewhere);
         }
-        editor.delete(stored);
-        return new Done("Deleted " + key + ".");
+        return editor.delete(stored, form);
     }
 
     /** Whether a change would replace a write about which the user has not been told. */
     private static boolean hasNews(
             StoredKey stored, @Nullable UnreadWrite elsewhere, ValueForm form) {
-        return !stored.versions().equals(form.seen())
-                || (elsewhere != null && !elsewhere.version().equals(form.seenElsewhere()));
+        if (!stored.versions().equals(form.seen())) {
+            return !form.isConditional(); // with a condition, the nodes refuse the change
+        }
+        return elsewhere != null && !elsewhere.version().equals(form.seenElsewhere());
     }
 
     private static Refusal conflict(

@@ -6,9 +6,11 @@ import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.ExplainResponse;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.client.ClientException;
+import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.NodeClient;
@@ -16,9 +18,14 @@ import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.console.ResponseExplainer;
+import dev.minidynamo.dashboard.console.SeenVersion;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.KeysService;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Done;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Outdated;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Refusal;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 
 import org.jspecify.annotations.Nullable;
@@ -33,6 +40,8 @@ import java.util.Objects;
  */
 @Service
 public class KeyEditorService {
+
+    private static final KeyQuery STRICT = KeyQuery.NONE.mode("strict");
 
     private record MultipleChoices(List<SiblingValue> values) {}
 
@@ -62,6 +71,24 @@ public class KeyEditorService {
                     (node + " read this with an older version, which repairs copies. " + caveat)
                             .strip();
         }
+        return storedKey(key, answer, caveat);
+    }
+
+    /** Reads a key before a change. For a conditional write, only a strict read will do. */
+    public StoredKey readFor(ValueForm form, EncodedKey key) {
+        if (!form.isConditional()) {
+            return read(key);
+        }
+        ServerAnswer answer = keys.ask(nodes -> nodes.send(KeyLine.get(key.bytes()), STRICT));
+        if (!answer.succeeded()) {
+            throw new KeysException(
+                    "Nothing was changed, because a condition needs a strict read. "
+                            + KeysService.failure(answer).sentence());
+        }
+        return storedKey(key, answer, "");
+    }
+
+    private static StoredKey storedKey(EncodedKey key, ServerAnswer answer, String caveat) {
         List<StoredValue> values =
                 switch (answer.status()) {
                     case HTTP_OK -> List.of(StoredValue.of(answer.http()));
@@ -72,37 +99,56 @@ public class KeyEditorService {
                     case HTTP_NOT_FOUND -> List.of();
                     default -> throw KeysService.failure(answer);
                 };
-        return new StoredKey(key, node, values, answer.context(), caveat);
+        return new StoredKey(key, answer.server().name(), values, answer.context(), caveat);
     }
 
     /** Replaces the values of a read. */
-    public void write(StoredKey read, EditedValue value) {
+    ChangeOutcome write(StoredKey read, ValueForm form, EditedValue value) {
         ValueToWrite stored =
                 new ValueToWrite(value.bytes(), value.type(), 0, value.expiresAtMillis());
-        change(read, KeyLine.put(read.key().bytes(), stored));
+        return change(read, form, KeyLine.put(read.key().bytes(), stored), new Done("Saved."));
     }
 
     /** Deletes the values of a read. */
-    public void delete(StoredKey read) {
-        change(read, KeyLine.delete(read.key().bytes()));
+    ChangeOutcome delete(StoredKey read, ValueForm form) {
+        return change(
+                read,
+                form,
+                KeyLine.delete(read.key().bytes()),
+                new Done("Deleted " + read.key().visible() + "."));
     }
 
-    private void change(StoredKey read, KeyLine write) {
+    private ChangeOutcome change(StoredKey read, ValueForm form, KeyLine write, Done done) {
+        SeenVersion seen = form.isConditional() ? new SeenVersion(form.seen()) : null;
+        ServerAnswer answer =
+                seen == null
+                        ? send(read, write.replacing(read.context()), KeyQuery.NONE, null)
+                        : send(read, write, STRICT.explained(), seen.header());
+        if (answer.ok()) {
+            return done;
+        }
+        ExplainResponse response = seen == null ? null : answer.as(ExplainResponse.class);
+        if (seen == null || response == null) {
+            throw KeysService.failure(answer);
+        }
+        String why = ResponseExplainer.failedConditionalWrite(seen, response).headline();
+        return answer.conditionFailed()
+                ? new Outdated(why)
+                : new Refusal(Refusal.Kind.FAILED, why, form);
+    }
+
+    private ServerAnswer send(
+            StoredKey read, KeyLine write, KeyQuery query, @Nullable ConditionHeader condition) {
         String id = read.node();
         NodeSnapshot node =
                 poller.snapshot()
                         .node(id)
                         .orElseThrow(() -> new KeysException(id + " has left the cluster."));
-        ServerAnswer answer;
         try {
-            answer =
-                    KeyClient.ofNode(http, node.server(), KeysService.REQUEST_TIMEOUT)
-                            .send(write.replacing(read.context()), KeyQuery.NONE);
+            return KeyClient.ofNode(http, node.server(), KeysService.REQUEST_TIMEOUT)
+                    .send(write, query, condition);
         } catch (ClientException noAnswer) {
             throw new KeysException(id + " did not answer. The change may still take effect.");
-        }
-        if (!answer.http().ok()) {
-            throw KeysService.failure(answer);
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.Objects;
  * @param seenElsewhere the {@link UnreadWrite#version} about which the user has been asked
  * @param mapping the {@link TextMapping#field} by which the text was made
  * @param shownType the type with which the editor began
+ * @param ifUnchanged not empty if the change is to be a conditional write that expects {@code seen}
  */
 public record ValueForm(
         String name,
@@ -35,7 +36,8 @@ public record ValueForm(
         String seen,
         String seenElsewhere,
         String mapping,
-        String shownType) {
+        String shownType,
+        String ifUnchanged) {
 
     static final String KEEP = "keep";
     static final String NEVER = "never";
@@ -51,11 +53,12 @@ public record ValueForm(
         seenElsewhere = requireNonNullElse(seenElsewhere, "");
         mapping = requireNonNullElse(mapping, "");
         shownType = requireNonNullElse(shownType, "").strip();
+        ifUnchanged = requireNonNullElse(ifUnchanged, "");
     }
 
     /** Returns the editor for a new key, whose name begins with this text. */
     public static ValueForm ofNewKey(String name) {
-        return new ValueForm(name, "", "", NEVER, "", "", "", "", "", "");
+        return new ValueForm(name, "", "", NEVER, "", "", "", "", "", "", "");
     }
 
     /**
@@ -84,7 +87,8 @@ public record ValueForm(
                 stored.versions(),
                 "",
                 Objects.requireNonNullElse(mapping, TextMapping.PLAIN).field(),
-                base.type());
+                base.type(),
+                "");
     }
 
     /** Returns the text with which the editor begins; null if one of the values has none. */
@@ -136,7 +140,12 @@ public record ValueForm(
                 stored.versions(),
                 elsewhere == null ? "" : elsewhere.version(),
                 mapping,
-                shownType);
+                shownType,
+                ifUnchanged);
+    }
+
+    public boolean isConditional() {
+        return !ifUnchanged.isEmpty();
     }
 
     public TextMapping textMapping() {

@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.keys.KeyPart;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Done;
+import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Outdated;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Refusal;
 import dev.minidynamo.dashboard.keys.editor.KeyChangeService;
 import dev.minidynamo.dashboard.keys.editor.KeyEditorService;
@@ -152,7 +153,9 @@ class KeysPageController {
                 kept = uploads.get(keptFile);
                 upload = kept.body();
             }
-            stored = editor.read(address.key() == null ? newKey(form.name()) : address.key());
+            stored =
+                    editor.readFor(
+                            form, address.key() == null ? newKey(form.name()) : address.key());
             result =
                     address.view() == KeysAddress.View.DELETE
                             ? delete(address, stored, form)
@@ -191,6 +194,7 @@ class KeysPageController {
         KeysAddress opened = address.open(stored.key());
         return switch (changes.save(stored, address.version(), form, upload, anyway)) {
             case Done done -> frame.done(opened.toString(), true, done.text());
+            case Outdated outdated -> showCurrent(opened, stored.key(), form, outdated);
             // A conflict shows the stored value, so a new key is opened for it.
             case Refusal refusal ->
                     refused(
@@ -203,8 +207,20 @@ class KeysPageController {
     private ModelAndView delete(KeysAddress address, StoredKey stored, ValueForm form) {
         return switch (changes.delete(stored, form)) {
             case Done done -> frame.done(address.closed().toString(), true, done.text());
+            case Outdated outdated -> showCurrent(address, stored.key(), form, outdated);
             case Refusal refusal -> refused(address, stored, refusal);
         };
+    }
+
+    /** Shows the value that has made a condition false. The next condition expects this value. */
+    private ModelAndView showCurrent(
+            KeysAddress address, EncodedKey key, ValueForm form, Outdated outdated) {
+        StoredKey current = editor.readFor(form, key);
+        return refused(
+                address,
+                current,
+                new Refusal(
+                        Refusal.Kind.CONFLICT, outdated.text(), form.havingSeen(current, null)));
     }
 
     private ModelAndView refused(KeysAddress address, @Nullable StoredKey stored, Refusal refusal) {

@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.LastGet;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,7 @@ class ConsoleController {
             long now = System.currentTimeMillis(); // the time of the answer
             answer.addAttribute("result", result)
                     .addAttribute("replicaAnswers", lateAnswers.add(form, result, now))
+                    .addAttribute("lastGet", LastGet.after(form, result, poller.snapshot()))
                     .addAttribute("now", now);
             return form;
         } catch (IllegalArgumentException e) {

@@ -58,13 +58,14 @@ class EditedValueTest {
                         "",
                         "",
                         shown.mapping(),
-                        shown.shownType());
+                        shown.shownType(),
+                        "");
         return EditedValue.of(form, value, null, NOW);
     }
 
     private static EditedValue entered(String text, String type, String expiry, String seconds) {
         return EditedValue.of(
-                new ValueForm("", text, type, expiry, "999", seconds, "", "", "", ""),
+                new ValueForm("", text, type, expiry, "999", seconds, "", "", "", "", ""),
                 null,
                 null,
                 NOW);
@@ -160,7 +161,8 @@ class EditedValueTest {
     void aFileNeverInheritsTheTypeOfTheOldValue() {
         StoredValue old = stored("soup", LATIN);
         Body file = new Body("text/plain", "crème".getBytes(UTF_8));
-        ValueForm retyped = new ValueForm("", "", "text/x-own", "never", "", "", "", "", "", LATIN);
+        ValueForm retyped =
+                new ValueForm("", "", "text/x-own", "never", "", "", "", "", "", LATIN, "");
 
         assertThat(EditedValue.of(formOf(old), old, file, NOW).type()).isEqualTo("text/plain");
         assertThat(EditedValue.of(retyped, old, file, NOW).type()).isEqualTo("text/x-own");

@@ -1,0 +1,95 @@
+package dev.minidynamo.dashboard.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Map;
+
+/** The condition that a console sends, and what it says about the response. */
+class ConditionalConsoleTest {
+
+    private static final ClusterSnapshot CLUSTER = SampleSnapshots.healthy(3);
+
+    private static ConsoleForm ticked(String operation, String key, String seen) {
+        return ConsoleForms.of(
+                Map.of(
+                        "operation",
+                        operation,
+                        "key",
+                        key,
+                        "seenOf",
+                        "seat",
+                        "seen",
+                        seen,
+                        "ifUnchanged",
+                        "true"),
+                CLUSTER);
+    }
+
+    private static ConsoleResult result(ConsoleForm form, String fields) {
+        String json =
+                "{\"primaries\": [\"n1\", \"n2\", \"n3\"], \"fallbacks\": [], " + fields + "}";
+        return ConsoleResult.of(form, new NodeClient.Response(200, json), "", CLUSTER);
+    }
+
+    @Test
+    void onlyAWriteCarriesTheConditionAndIsStrict() {
+        assertThat(ticked("put", "seat", "7-n1-3f").curl("", false))
+                .contains("'If-Match: \"7-n1-3f\"'", "mode=strict");
+        assertThat(ticked("delete", "seat", "").curl("", false)).contains("'If-None-Match: *'");
+        assertThat(ticked("get", "seat", "").curl("", false)).doesNotContain("Match", "strict");
+    }
+
+    @Test
+    void aConditionThatCannotBeSentStopsTheWrite() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ticked("put", "other", "").condition())
+                .withMessageContaining("Press Get first");
+        assertThatIllegalArgumentException().isThrownBy(() -> ticked("put", "seat", "a\", \"b"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "get, found, new",
+        "get, not found, ''",
+        "get, unavailable, old",
+        "put, written, old",
+        "put, condition failed, old",
+        "put, indeterminate, old"
+    })
+    void onlyASuccessfulGetChangesWhatIsExpected(
+            String operation, String outcome, String expected) {
+        ConsoleForm form = ticked(operation, "seat", "old");
+        ConsoleResult result =
+                result(form, "\"version\": \"new\", \"outcome\": \"" + outcome + '"');
+
+        assertThat(LastGet.after(form, result, CLUSTER))
+                .isEqualTo(new LastGet("seat", new SeenVersion(expected), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+v1 | "outcome": "written" | Stored. The key still had the version
+v1 | "outcome": "condition failed", "version": "v2", "writer": "n2" | 412: a write through n2 had replaced the value
+'' | "outcome": "condition failed", "version": "v2", "writer": "n2" | 412: no value was expected
+v1 | "outcome": "condition failed" | 412: the value that was read had been deleted
+v1 | "outcome": "indeterminate", "why": "it timed out" | may do so later: it timed out. Send it again with the same condition.
+v1 | "outcome": "disk full" | may do so later: too few replicas have space
+v1 | "outcome": "rejected", "why": "others were first" | refused: others were first. Nothing was changed.
+v1 | "detail": "a condition needs R + W > N" | refused: a condition needs R + W > N. Nothing was changed.
+""")
+    void eachResponseIsExplained(String seen, String response, String text) {
+        assertThat(result(ticked("put", "seat", seen), response).headline()).contains(text);
+    }
+}
