@@ -54,6 +54,8 @@ class BigScreenControllerTest extends AbstractDashboardTest {
         assertThat(body(get("/big-screen").param("key", "a&b").param("show", "ring")))
                 .contains("ring-svg", "data-drawn=\"a&amp;b\"", "big-screen?key=a%26b", "N = 3");
         mvc.perform(request("/big-screen", "get", "screen-c").param("show", "ring"))
-                .andExpect(redirectedUrl("big-screen?node=n1&mode=sloppy&seenOf=screen-c&seen=&ifUnchanged=false&show=ring"));
+                .andExpect(
+                        redirectedUrl(
+                                "big-screen?node=n1&mode=sloppy&seenOf=screen-c&seen=&ifUnchanged=false&show=ring"));
     }
 }

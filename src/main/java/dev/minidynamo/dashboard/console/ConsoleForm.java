@@ -67,7 +67,7 @@ public record ConsoleForm(
         if (!lastGet.isOf(key)) {
             throw new IllegalArgumentException(
                     "The condition needs a Get of this key, so nothing was changed. Press Get"
-                        + " first.");
+                            + " first.");
         }
         return lastGet.seen().header();
     }

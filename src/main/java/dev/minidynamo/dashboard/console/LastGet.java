@@ -28,7 +28,8 @@ public record LastGet(String key, SeenVersion seen, boolean ifUnchanged) {
         LastGet before = form.lastGet();
         ExplainResponse response = result.response();
         String version =
-                response == null || !form.reads() ? null
+                response == null || !form.reads()
+                        ? null
                         : switch (response.outcome()) {
                             case FOUND -> response.version();
                             case NOT_FOUND -> ""; // the version of a tombstone matches no condition

@@ -92,4 +92,17 @@ v1 | "detail": "a condition needs R + W > N" | refused: a condition needs R + W 
     void eachResponseIsExplained(String seen, String response, String text) {
         assertThat(result(ticked("put", "seat", seen), response).headline()).contains(text);
     }
+
+    @Test
+    void theRoundsOfAnAgreementAreAllListedEvenIfOneIsRepeated() {
+        String round = "{\"round\": \"ask\", \"subject\": \"ballot\", \"replicas\": []}";
+
+        assertThat(
+                        result(
+                                        ticked("put", "seat", ""),
+                                        "\"rounds\": [" + round + "," + round + "]")
+                                .rounds())
+                .containsOnlyKeys(
+                        "Round 1: read the highest ballot", "Round 2: read the highest ballot");
+    }
 }

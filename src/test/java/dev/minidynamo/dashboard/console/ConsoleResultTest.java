@@ -83,7 +83,18 @@ class ConsoleResultTest {
 
     private static Map<String, Object> answers(String outcome, Object... replicas) {
         return Map.of(
-                "token", "9f", "outcome", outcome, "required", 1, "replicas", List.of(replicas));
+                "token",
+                "9f",
+                "primaries",
+                List.of("n1", "n2", "n3"),
+                "fallbacks",
+                List.of(),
+                "outcome",
+                outcome,
+                "required",
+                1,
+                "replicas",
+                List.of(replicas));
     }
 
     @Test

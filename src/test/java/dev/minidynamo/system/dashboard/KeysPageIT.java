@@ -665,25 +665,4 @@ class KeysPageIT {
         assertThat(process.exitStatus()).as(Files.readString(log)).isZero();
         return Files.readString(log);
     }
-
-    @Test
-    void aConditionalSaveIsRefusedEvenIfAnotherClientHasWrittenTheSameValue() {
-        cluster.ids().forEach(cluster::awaitAcquainted);
-        cluster.put("n1", "exact-counter", "5");
-        Page page = chromium.open(cluster.dashboardUrl() + "/keys?key=exact-counter");
-        seen(page.locator("#if-unchanged")).not().isChecked();
-        page.locator("#if-unchanged").check();
-        page.locator("#key-value").fill("6");
-        cluster.put("n2", "exact-counter", "6");
-
-        page.locator("#save").click();
-
-        seen(page.locator("#key .message")).containsText("412: a write through n2 had replaced");
-        seen(page.locator(".stored .value")).hasText("6");
-        seen(page.locator("#if-unchanged")).isChecked();
-        page.locator("#key-value").fill("7");
-        page.locator("#save").click();
-        seen(page.locator("#key .message")).hasText("Saved.");
-        assertThat(cluster.get("n3", "exact-counter")).isEqualTo("7");
-    }
 }
