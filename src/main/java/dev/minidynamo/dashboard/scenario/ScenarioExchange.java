@@ -22,6 +22,8 @@ public record ScenarioExchange(
         String why) {
 
     static ScenarioExchange of(String key, String request, ScenarioClient.Write write) {
+        // The sentence about a 412 is advice for programmers, with a long version number.
+        String why = write.status() == 412 ? "" : write.why();
         return write.acknowledged()
                 ? success(key, request, "stored")
                 : new ScenarioExchange(
@@ -32,7 +34,7 @@ public record ScenarioExchange(
                         write.status() == 0
                                 ? "no response"
                                 : write.status() + " " + write.outcome(),
-                        write.why());
+                        why);
     }
 
     static ScenarioExchange of(String key, String request, ScenarioClient.Read read) {

@@ -170,12 +170,14 @@ final class ScenarioKeySet {
             cluster.checkStored(key, write);
             versions.put(key, write.version());
         });
+        String requests =
+                switch (word) {
+                    case null -> "Delete " + numbers.size() + " keys";
+                    case FIRST -> "Put " + numbers.size() + " keys";
+                    case SECOND -> "Put " + numbers.size() + " new values";
+                };
         showRequests(
-                (word == null ? "Delete " : "Put ")
-                        + numbers.size()
-                        + " keys through "
-                        + coordinator,
-                word == null ? "all deleted" : "all stored");
+                requests + " through " + coordinator, word == null ? "all deleted" : "all stored");
         cluster.evidence(
                 DisplayFormat.count(numbers.size(), operation)
                         + " succeeded through "
