@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
@@ -57,5 +58,21 @@ class BigScreenControllerTest extends AbstractDashboardTest {
                 .andExpect(
                         redirectedUrl(
                                 "big-screen?node=n1&mode=sloppy&seenOf=screen-c&seen=&ifUnchanged=false&show=ring"));
+    }
+
+    @Test
+    void onlyThePageThatHasSentAGetOffersTheCondition() throws Exception {
+        String offer = "#last-get:not([hidden]) [name=seenOf]";
+        String next =
+                mvc.perform(request("/big-screen", "get", "screen-d"))
+                        .andReturn()
+                        .getResponse()
+                        .getRedirectedUrl();
+
+        assertThat(Jsoup.parse(body(get("/" + next))).select(offer).val()).isEqualTo("screen-d");
+        assertThat(Jsoup.parse(body(request("/console", "get", "screen-d"))).select(offer).val())
+                .isEqualTo("screen-d");
+        assertThat(Jsoup.parse(body(get("/big-screen"))).select(offer)).isEmpty();
+        assertThat(Jsoup.parse(body(get("/"))).select(offer)).isEmpty();
     }
 }
