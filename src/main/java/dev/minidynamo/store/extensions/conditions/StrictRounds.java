@@ -164,8 +164,10 @@ final class StrictRounds {
 
     private String whyFailed(WriteRound round) {
         HiddenKey role = HiddenKey.roleOf(round.write().key());
+        boolean isWriteBack = round.write().cause() == Request.Cause.READ_REPAIR;
+        String cell = isWriteBack ? "current version of the key" : "agreed version of the key";
         return "too few replicas have stored the "
-                + (role == null ? "key" : role.word())
+                + (role == null ? cell : role.word())
                 + " ("
                 + round.filled()
                 + " acknowledged, W="
