@@ -12,7 +12,7 @@ const RACE = {
 
 // The middle of the ring has room for two clients. Beside them, a visitor's requests come from a corner.
 const RING = {
-  clients: [{ x: CENTRE, y: CENTRE - 35, r: 36 }, { x: CENTRE, y: CENTRE + 35, r: 36 }],
+  clients: [{ x: CENTRE, y: CENTRE - 40, r: 36 }, { x: CENTRE, y: CENTRE + 40, r: 36 }],
   unnamed: { x: 100, y: 50, r: 36 },
 };
 
