@@ -49,7 +49,7 @@ final class AttemptRunner<R> implements WriterQueue.Writer {
     private final BallotBackoff backoff;
     private final Proposer<R> proposer;
     private final Consumer<R> done;
-    private final long roundsAtArrival;
+    private final long progressAtArrival;
 
     private enum Phase {
         /** The request has begun no attempt yet. */
@@ -86,7 +86,7 @@ final class AttemptRunner<R> implements WriterQueue.Writer {
         this.backoff = new BallotBackoff(shared.timing, deadline, shared.random);
         this.proposer = proposer;
         this.done = done;
-        this.roundsAtArrival = queue.successfulRounds();
+        this.progressAtArrival = queue.progress();
         this.rounds = newRounds();
     }
 
@@ -194,7 +194,7 @@ final class AttemptRunner<R> implements WriterQueue.Writer {
         }
         waitedNanos = deadline.elapsedNanos();
         rounds = newRounds();
-        if (queue.awaitsOtherNodes() || queue.successfulRounds() > roundsAtArrival) {
+        if (queue.awaitsOtherNodes() || queue.progress() > progressAtArrival) {
             fail(CONTENDED, CONTENDED_ADVICE);
         } else {
             fail(

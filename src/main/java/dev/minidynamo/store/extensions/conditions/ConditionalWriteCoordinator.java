@@ -5,7 +5,6 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.RoundRunner;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
@@ -13,6 +12,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.VersionSource;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,7 @@ public class ConditionalWriteCoordinator {
     private final NodeContext node;
     private final AttemptRunner.Shared shared;
     private final TurnKeeper keeper;
+    private final KeeperSelector keepers;
     private final Map<Key, WriterQueue> queues = new HashMap<>();
     private long lastTicket;
 
@@ -53,6 +54,7 @@ public class ConditionalWriteCoordinator {
     private ConditionalWriteCoordinator(NodeContext node, AttemptRunner.Shared shared) {
         this.node = node;
         this.shared = shared;
+        this.keepers = new KeeperSelector(node, shared.support(), shared.timing());
         this.keeper =
                 new TurnKeeper(
                         node.clock()::monotonicMillis,
@@ -98,7 +100,12 @@ public class ConditionalWriteCoordinator {
     /** Answers a message about turns at once. */
     public Reply handle(NodeId from, Request.Turn message) {
         return switch (message) {
-            case Request.AskTurn ask -> new Reply.Confirmed(List.of(keeper.ask(from, ask)));
+            case Request.AskTurn ask ->
+                    new Reply.Confirmed(
+                            keeper.ask(from, ask)
+                                    ? List.of(true)
+                                    : Collections.nCopies(
+                                            keeper.nodesAhead(ask.key(), from), false));
             case Request.EndTurn end -> {
                 keeper.end(from, end);
                 yield new Reply.Done();
@@ -131,19 +138,7 @@ public class ConditionalWriteCoordinator {
         return new WriterQueue(
                 node,
                 timing,
-                onChange ->
-                        new TurnTicket(node, timing, key, keeperOf(key), ++lastTicket, onChange),
+                onChange -> new TurnTicket(node, timing, key, keepers, ++lastTicket, onChange),
                 () -> queues.remove(key));
-    }
-
-    /** Returns the first owner that is up and knows turns, or else this node. */
-    private NodeId keeperOf(Key key) {
-        for (NodeId owner : node.ring().owners(key)) {
-            if (node.failureDetector().liveness(owner) == FailureDetector.Liveness.UP
-                    && shared.support().knowsTurns(owner)) {
-                return owner;
-            }
-        }
-        return node.self();
     }
 }

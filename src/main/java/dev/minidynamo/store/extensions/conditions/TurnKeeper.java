@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -48,6 +49,11 @@ final class TurnKeeper {
                 new Place(ask.ticket(), now + Math.clamp(ask.keepMillis(), 0, MAX_KEEP_MILLIS)));
         line.values().removeIf(place -> place.untilMillis < now);
         return first(line).getKey().equals(from);
+    }
+
+    /** Returns how many nodes get the turn before a node that has just asked for it. */
+    int nodesAhead(Key key, NodeId node) {
+        return List.copyOf(lineOf(key).keySet()).indexOf(node);
     }
 
     /** Removes a place. The ticket keeps a late message from ending the node's next turn. */

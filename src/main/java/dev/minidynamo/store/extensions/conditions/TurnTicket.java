@@ -24,32 +24,33 @@ final class TurnTicket {
         ENDED
     }
 
-    private static final Reply NOT_YET = new Reply.Confirmed(List.of(false));
-
     /** How often the node asks again, which keeps its place, and makes up for a lost grant. */
     private static final long RENEW_MILLIS = 50;
 
     private final NodeContext node;
     private final WriterTiming timing;
     private final Key key;
+    private final KeeperSelector keepers;
     private final NodeId keeper;
     private final long number;
     private final Runnable onChange;
 
     private State state = State.ASKING;
     private long askedMillis;
+    private int nodesAhead = Integer.MAX_VALUE;
 
     TurnTicket(
             NodeContext node,
             WriterTiming timing,
             Key key,
-            NodeId keeper,
+            KeeperSelector keepers,
             long number,
             Runnable onChange) {
         this.node = node;
         this.timing = timing;
         this.key = key;
-        this.keeper = keeper;
+        this.keepers = keepers;
+        this.keeper = keepers.select(key);
         this.number = number;
         this.onChange = onChange;
     }
@@ -78,11 +79,18 @@ final class TurnTicket {
     }
 
     private void onReply(Reply reply) {
-        if (!NOT_YET.equals(reply)) {
+        if (!(reply instanceof Reply.Confirmed(List<Boolean> answers))) {
+            keepers.recordLate(keeper);
+            goAhead();
+        } else if (!answers.contains(false)) {
             goAhead();
         } else if (isPending()) {
             node.scheduler().after(RENEW_MILLIS, this::ask);
-            change(State.WAITING);
+            // Each step forward is a change, so writers stay patient in a long line that moves.
+            if (answers.size() < nodesAhead) {
+                nodesAhead = answers.size();
+                change(State.WAITING);
+            }
         }
     }
 
@@ -111,15 +119,18 @@ final class TurnTicket {
         tell(node, keeper, new Request.EndTurn(key, number));
     }
 
+    /** Whether another node has been ahead of this ticket. */
+    boolean hasWaited() {
+        return nodesAhead != Integer.MAX_VALUE;
+    }
+
     boolean isPending() {
         return state == State.ASKING || state == State.WAITING;
     }
 
     private void change(State next) {
-        if (state != next) {
-            state = next;
-            onChange.run();
-        }
+        state = next;
+        onChange.run();
     }
 
     private Request newQuestion() {

@@ -61,10 +61,12 @@ final class WriterQueue {
     /** When the first writer last had a successful round, became first, or heard of its turn. */
     private long movedMillis;
 
-    private long successfulRounds;
+    /** Counts the successful rounds, and the steps forward in the line of the nodes. */
+    private long progress;
 
     /**
-     * @param newTicket creates a ticket, given the step to run when its state changes
+     * @param newTicket creates a ticket, given the step to run when its state or its position
+     *     changes
      * @param onIdle runs when the queue has neither writers nor a ticket left
      */
     WriterQueue(
@@ -100,7 +102,7 @@ final class WriterQueue {
     }
 
     void onSuccessfulRound(Writer writer) {
-        successfulRounds++;
+        progress++;
         if (isFirst(writer)) {
             movedMillis = node.clock().monotonicMillis();
             if (ticket != null) {
@@ -109,8 +111,8 @@ final class WriterQueue {
         }
     }
 
-    long successfulRounds() {
-        return successfulRounds;
+    long progress() {
+        return progress;
     }
 
     /** Returns how much longer a writer with this timeout waits while the queue does not move. */
@@ -165,9 +167,16 @@ final class WriterQueue {
     /** Asks the keeper for a turn, unless this node has asked already. */
     void askForTurn(Writer writer) {
         if (ticket == null && isFirst(writer)) {
-            ticket = newTicket.apply(this::wakeFirst);
+            ticket = newTicket.apply(this::onTicketChange);
             ticket.ask();
         }
+    }
+
+    private void onTicketChange() {
+        if (ticket != null && ticket.hasWaited()) {
+            progress++;
+        }
+        wakeFirst();
     }
 
     boolean awaitsFirstReply() {

@@ -198,6 +198,82 @@ class WritersTakeTurnsTest {
                 .isWritten();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedOrSlowKeeperDelaysAQueueOnlyOnce(boolean paused) {
+        if (paused) {
+            story.pauseFor(keeper, seconds(3));
+        } else {
+            story.delayMessages(keeper, near, 300);
+            story.delayMessages(keeper, far, 300);
+        }
+
+        assertThat(answersOf(IntStream.range(0, 20).mapToObj(_ -> write(near, PRESENT)).toList()))
+                .extracting(outcome -> outcome.getClass().getSimpleName())
+                .containsOnly("Written");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {45, 100})
+    void theFirstBurstOnManyNodesWithSlowDisksLeavesNoWriteUndecided(int syncMillis) {
+        Story large = Story.ofNodes(7).start();
+        large.put(N1, SEAT, "free", w(3, STRICT));
+        large.nodes().forEach(node -> large.disk(node).setSyncMillis(syncMillis));
+
+        List<PendingAnswer<WriteOutcome>> writes =
+                IntStream.range(0, 21)
+                        .mapToObj(i ->
+                                large.clientOf(i % 7)
+                                        .writeIf(SEAT, text("value " + i), PRESENT, USUAL))
+                        .toList();
+
+        assertThat(writes)
+                .extracting(write -> large.waitForAnswer(write, seconds(3)))
+                .extracting(outcome ->
+                        outcome instanceof WriteOutcome.Rejected rejected
+                                ? rejected.why()
+                                : outcome.getClass().getSimpleName())
+                .allMatch(result ->
+                        result.equals("Written") || result.contains("other conditional writes"));
+    }
+
+    @Test
+    void aKeeperThatIsQuickAgainIsAskedAgain() {
+        story.pauseFor(keeper, 300);
+        story.waitForAnswer(write(near, PRESENT), seconds(1));
+        story.waitFor(100);
+        story.waitForAnswer(write(near, PRESENT), seconds(1));
+        Set<Integer> asked = new TreeSet<>();
+        story.decideFates((to, request) -> {
+            if (request instanceof Request.AskTurn) {
+                asked.add(to);
+            }
+            return RequestFate.SENT;
+        });
+
+        assertThat(story.waitForAnswer(write(near, PRESENT), seconds(1))).isWritten();
+        assertThat(asked).containsExactly(keeper);
+    }
+
+    @Test
+    void aWriterWhoseTimeEndsJustAfterItsNodeGotTheTurnNamesTheContention() {
+        story.nodes().forEach(node -> story.disk(node).setSyncMillis(50));
+        write(keeper, PRESENT);
+        story.waitFor(10);
+        write(near, PRESENT);
+        story.waitFor(30);
+        story.delayMessages(near, keeper, 150);
+        story.delayMessages(near, far, 150);
+
+        OperationOptions hurried = new OperationOptions(2, STRICT, 280);
+        WriteOutcome late =
+                story.waitForAnswer(
+                        story.clientOf(near).writeIf(SEAT, text("Ann"), PRESENT, hurried),
+                        seconds(1));
+
+        assertThat(((WriteOutcome.Rejected) late).why()).contains("other conditional writes");
+    }
+
     @Test
     void anOlderReleaseGetsNoMessageAboutTurns() {
         SimNodeTools.setKnowsTurns(story.machine(keeper), false);
