@@ -21,6 +21,7 @@ import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import org.junit.jupiter.api.DisplayName;
@@ -272,6 +273,22 @@ class WritersTakeTurnsTest {
                         seconds(1));
 
         assertThat(((WriteOutcome.Rejected) late).why()).contains("other conditional writes");
+    }
+
+    @Test
+    void aLateGrantForAnEarlierTicketGivesNoTurn() {
+        story.waitForAnswer(write(near, PRESENT), seconds(1));
+        story.waitFor(20);
+        Request.Turn ask = new Request.AskTurn(SEAT, 1, 1_000);
+        story.runAt(keeper, node -> node.conditions().handle(SimClusterSpec.id(far), ask));
+        PendingAnswer<WriteOutcome> waiting = write(near, PRESENT);
+        story.waitFor(20);
+
+        Request.Turn grant = new Request.GrantTurn(SEAT, 1);
+        story.runAt(near, node -> node.conditions().handle(SimClusterSpec.id(keeper), grant));
+
+        assertThat(story.waitForAnswer(waiting, seconds(3)).rounds().waitedMicros())
+                .isGreaterThan(500_000);
     }
 
     @Test
