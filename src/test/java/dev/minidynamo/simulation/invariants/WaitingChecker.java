@@ -22,7 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * P17: what clients that wait are told, and what this costs. The numbers are those of the manual.
+ * P17: what clients that wait are told, and what this costs. The numbers are those of the manual
+ * and of the Javadoc of {@code ReadBudget}.
  *
  * <ul>
  *   <li>A client's answer is <i>outdated</i> if one of its values has expired, or if all owners of

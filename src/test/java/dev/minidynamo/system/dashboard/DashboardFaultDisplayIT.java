@@ -195,7 +195,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         page.find("[data-nav=scenarios]").click();
         page.find("a[data-scenario=shopping-cart]").click();
         seen(page.find(".report .promise")).hasText(new String[] {"P14"});
-        seen(page.find("#promise-P14")).containsText("Keys that keep both");
+        seen(page.find("#promise-P14")).containsText("Siblings");
         page.find("a[data-scenario=tombstone]").click();
         page.find(".report .promise").getByText("P7").click();
         seen(page.find("#promise-P7")).containsText("none of them brings the old value back");

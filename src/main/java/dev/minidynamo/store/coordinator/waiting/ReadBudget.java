@@ -14,6 +14,12 @@ import java.util.function.BiConsumer;
  * while its lane has any credit, and can leave the lane in debt. So reads delay only those of their
  * own lane. Example: a list of a thousand carts is read after a signal. Its lane then pays for 25
  * ticks, while the timer still finds the expiry of a key in time.
+ *
+ * <p>A key costs 1. In a cluster of up to five nodes, a page costs 4, and 1 more for each 100 keys.
+ * A key on the page costs 1 more if it needs a read of its own: a cart, a key of a strict list, or
+ * a key whose copies differ. Each other value on the page costs a third, and each 64 KiB of values
+ * cost 1 more. Half of the budget is reserved for the timers of small reads, which cost at most 10.
+ * A quarter is reserved for the timers of larger reads.
  */
 final class ReadBudget {
 
