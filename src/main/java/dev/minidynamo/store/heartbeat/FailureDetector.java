@@ -224,6 +224,14 @@ public class FailureDetector {
         return 2 * agreeing > count ? median : clocks[0];
     }
 
+    /**
+     * Returns the latest of the known clocks, for a time that a slow clock must not make too early.
+     */
+    public long latestClockMillis() {
+        long[] clocks = clocks(clock.wallMillis());
+        return clocks[clocks.length - 1];
+    }
+
     /** Returns {@link #clusterMillis} by the clocks of the last tick. Any thread may call it. */
     public long recentClusterMillis() {
         return clock.monotonicMillis() + clusterAheadMillis;

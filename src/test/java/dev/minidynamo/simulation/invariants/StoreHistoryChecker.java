@@ -48,6 +48,13 @@ final class StoreHistoryChecker {
     private final SimCluster cluster;
     private final InvariantMonitor monitor;
     private final DurabilityChecker durability;
+
+    /**
+     * When a store first held each ballot. Hidden keys age from then on, even if their versions are
+     * in the future.
+     */
+    private final Map<Version, Long> ballotMillis = new HashMap<>();
+
     private final List<Map<Key, Held>> held = new ArrayList<>();
     private final List<Map<Key, Version>> highestEver = new ArrayList<>();
 
@@ -266,6 +273,9 @@ final class StoreHistoryChecker {
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
         monitor.versions().held(node, running, meta);
         monitor.conditions().stored(meta);
+        if (key.isHidden()) {
+            ballotMillis.putIfAbsent(version, monitor.timestampChecker().nowMillis());
+        }
         notDeletedBefore(node, key, version, meta.tombstone());
         monitor.timestampChecker().notFromTheFuture(node, key, version);
         if (!destroyed.get(node.index)
@@ -297,7 +307,13 @@ final class StoreHistoryChecker {
                                 + key
                                 + "; all owners held at the most "
                                 + everywhere);
-        long age = monitor.timestampChecker().nowMillis() - before.deadSinceMillis;
+        long since =
+                key.isHidden()
+                        ? Math.min(
+                                before.deadSinceMillis,
+                                ballotMillis.getOrDefault(before.version, Long.MAX_VALUE))
+                        : before.deadSinceMillis;
+        long age = monitor.timestampChecker().nowMillis() - since;
         InvariantViolation.check(
                 age + REAP_SLACK_MILLIS >= monitor.leastAgeMillis(node)
                         || PlanQueries.manyClocksAreWrong(monitor.plan()),

@@ -47,6 +47,8 @@ class LastSeatLessonTest {
                         message.from() == owners.get(1)
                                 && message.label().equals("ballot?")
                                 && message.sent() <= recording.steps().get(5).to());
+        assertThat(sentences(5))
+                .anyMatch(text -> text.startsWith(annsNode + " to " + bobsNode + ": wait"));
         assertStep(6, "he gets the status 412", "Ann: done, Bob: 412", "Ann");
         assertThat(held(6, 1)).containsOnly("1: ballot by " + annsNode);
         assertThat(held(6, 2)).containsOnly("cleared proposal");

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -31,6 +32,7 @@ final class AttemptRunner<R> implements WriterQueue.Writer {
     record Shared(
             QuorumCoordinator coordinator,
             VersionSource versionSource,
+            LongSupplier latestClockMillis,
             MemberSupport support,
             WriterTiming timing,
             RandomGenerator random) {}
@@ -321,7 +323,7 @@ final class AttemptRunner<R> implements WriterQueue.Writer {
                         version -> {
                             backoff.stopAwaiting(version);
                             attempt.storeBallot(
-                                    key, lastBallot, version, shared.versionSource.nowMillis());
+                                    key, lastBallot, version, shared.latestClockMillis.getAsLong());
                         },
                         this::fail);
     }

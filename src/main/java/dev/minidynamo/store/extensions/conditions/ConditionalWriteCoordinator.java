@@ -43,7 +43,12 @@ public class ConditionalWriteCoordinator {
         this(
                 node,
                 new AttemptRunner.Shared(
-                        coordinator, versionSource, support, new WriterTiming(), random));
+                        coordinator,
+                        versionSource,
+                        node.failureDetector()::latestClockMillis,
+                        support,
+                        new WriterTiming(),
+                        random));
     }
 
     /** Creates a new coordinator with the same dependencies as another one; for subclasses. */

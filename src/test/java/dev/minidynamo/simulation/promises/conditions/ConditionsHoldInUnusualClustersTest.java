@@ -17,6 +17,8 @@ import static dev.minidynamo.store.extensions.conditions.WriteCondition.ABSENT;
 import static dev.minidynamo.store.extensions.conditions.WriteCondition.matching;
 import static dev.minidynamo.store.model.HiddenKey.BALLOT;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -72,6 +74,20 @@ class ConditionsHoldInUnusualClustersTest {
         story.kill(N1);
 
         assertThat(write(N2, text("Bob"), ABSENT, 2)).isWritten();
+    }
+
+    @Test
+    void clocksThatAreBehindDoNotMakeABallotOld() {
+        story = Story.ofNodes(3).start();
+        long beforeMillis = story.put(N2, SEAT, "free", w(3)).version().wallMillis();
+        story.moveClock(N1, -hours(1));
+        story.moveClock(N2, -hours(2));
+        story.waitFor(seconds(3));
+
+        assertThat(write(N2, text("Ann"), WriteCondition.PRESENT, 3)).isWritten();
+
+        assertThat(story.node(N2).store().entry(BALLOT.of(SEAT)).deadSinceMillis())
+                .isGreaterThanOrEqualTo(beforeMillis);
     }
 
     private static RequestFate lateAtN1(int to, Request request) {
