@@ -49,6 +49,7 @@ async function send(event, form, how) {
     const action = button.getAttribute("formaction") ?? form.getAttribute("action");
     const question = await whileWaiting(how(form, body, action, { "X-Ask-First": "true" }));
     if (question && (await agreed(question))) await whileWaiting(how(form, body, action));
+    else if (question) document.getElementById("next-step")?.focus(); // or a clicker's Space would press this button again
   } catch (error) {
     const late = error.name === "TimeoutError";
     toast(late ? "No answer in time. The action may still take effect." : "The dashboard does not answer.", false);

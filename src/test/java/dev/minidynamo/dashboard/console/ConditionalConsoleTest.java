@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.Map;
 
 /** The condition that a console sends, and what it says about the response. */
@@ -54,6 +57,18 @@ class ConditionalConsoleTest {
                 .isThrownBy(() -> ticked("put", "other", "").condition())
                 .withMessageContaining("Press Get first");
         assertThatIllegalArgumentException().isThrownBy(() -> ticked("put", "seat", "a\", \"b"));
+    }
+
+    @Test
+    void aGetOfACartOffersNoCondition() {
+        ClusterConfig config =
+                new ClusterConfig("demo", CLUSTER.config().nodes(), 64, 3, 2, 2, List.of("cart/"));
+        ClusterSnapshot withCarts =
+                new ClusterSnapshot(0, new Ring(config), CLUSTER.nodes(), List.of());
+        ConsoleForm form = ticked("get", "cart/ann", "");
+
+        assertThat(LastGet.after(form, result(form, "\"outcome\": \"not found\""), withCarts))
+                .isEqualTo(LastGet.NONE);
     }
 
     @ParameterizedTest

@@ -204,7 +204,9 @@ final class ModelCluster extends ScenarioOperations {
             @Override
             public NodeProcessView view() {
                 synchronized (ModelCluster.this) {
-                    ProcessState state = reachable(id) ? ProcessState.UP : ProcessState.KILLED;
+                    ProcessState alive =
+                            paused.contains(id) ? ProcessState.PAUSED : ProcessState.UP;
+                    ProcessState state = dead.contains(id) ? ProcessState.KILLED : alive;
                     return new NodeProcessView(id(), id, state, null, 0, null, 0, "", true);
                 }
             }

@@ -234,8 +234,10 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(editor.locator(".toast"))
                 .containsText("the running scenario needs its keys unchanged");
 
+        seen(page.locator("#next-step")).isEnabled();
         page.getByLabel("Kill n2").click();
         page.locator("#control-question [value=no]").click();
+        seen(page.locator("#next-step")).isFocused();
         page.locator("#heal").click();
         seen(page.locator("#control-question")).containsText("This ends the scenario");
         page.locator("#control-question [value=yes]").click();
