@@ -44,7 +44,7 @@ final class LastSeatLesson {
                         "The last seat",
                         "Two people book one seat. Why quorums are not enough, and a write needs a"
                                 + " condition.")
-                .live("/?key=seat&value=free#console")
+                .live("/?scenario=last-seat#scenario-last-seat")
                 .knobs("r", "w");
     }
 
@@ -91,8 +91,8 @@ final class LastSeatLesson {
     private static void bookOnDifferentNodes(LessonScript script) {
         script.step(
                 "They start again, and {2} is cut off. What if each node took a name only while its"
-                    + " own copy is free? Every such check would pass here, yet the copies"
-                    + " differ.");
+                        + " own copy is free? Every such check would pass here, yet the copies"
+                        + " differ.");
         beginRace(script, "If each node checked its own copy");
         script.deliverHints(false);
         script.cut(BOB, true);
@@ -144,8 +144,8 @@ final class LastSeatLesson {
 
         script.step(
                 "{1} stores Ann's name as a proposal, which also needs {w} of {n} nodes. Bob's"
-                    + " write arrives, and waits for its turn, because a higher ballot would"
-                    + " interrupt ballot 1.");
+                        + " write arrives, and waits for its turn, because a higher ballot would"
+                        + " interrupt ballot 1.");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
         script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, ANN));
 
@@ -192,7 +192,7 @@ final class LastSeatLesson {
 
         script.step(
                 "{2} finishes Ann's write, so Bob gets 412. Once {1} is back, Ann reads her own"
-                    + " name. With ballots, there is at most one winner, even if a node dies.");
+                        + " name. With ballots, there is at most one winner, even if a node dies.");
         script.settle();
         if (!script.conditionsNeedAllOwners()) {
             restartAnnsNode(script);

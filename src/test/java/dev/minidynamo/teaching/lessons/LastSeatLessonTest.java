@@ -8,6 +8,7 @@ import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,5 +160,10 @@ class LastSeatLessonTest {
                 .map(recording.versions()::get)
                 .map(copy -> (copy.ballot() > 0 ? copy.ballot() + ": " : "") + copy.value())
                 .toList();
+    }
+
+    @Test
+    void theLessonLeadsToTheScenarioThatBooksWithACondition() {
+        assertThat(LastSeatLesson.lesson().live()).startsWith("/?scenario=last-seat#");
     }
 }
