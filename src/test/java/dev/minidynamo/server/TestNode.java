@@ -37,6 +37,7 @@ import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
@@ -86,6 +87,9 @@ public final class TestNode implements AutoCloseable {
                     OPEN);
 
     private final AtomicLong wallAheadMillis = new AtomicLong();
+
+    /** If set, answers all processes that name themselves, as a node answers a replaced one. */
+    public volatile RequestHandler restrictedHandler;
 
     public final MemoryReplica replica = new MemoryReplica();
     public final LinkFaults faults = new LinkFaults(true, System::nanoTime);
@@ -302,6 +306,14 @@ public final class TestNode implements AutoCloseable {
                 hlc.observe(peer.timestamp());
                 peerDeadEntryCost = peer.deadEntryCost();
                 peerFull = peer.full();
+            }
+
+            @Override
+            public RequestHandler admit(
+                    RequestBatch batch, String process, RequestHandler handler) {
+                observe(batch.header(), process);
+                RequestHandler restricted = restrictedHandler;
+                return restricted == null || process.isEmpty() ? handler : restricted;
             }
 
             @Override

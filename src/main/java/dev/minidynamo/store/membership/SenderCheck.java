@@ -5,6 +5,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.ConditionSupport;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
@@ -62,20 +63,31 @@ public final class SenderCheck {
     /**
      * Records what a batch says about addresses, and returns the handler for its requests.
      *
-     * @param observeHeader runs if the header of the batch counts as the member's
+     * @param observeState runs if what the header says about data and clocks counts as the member's
+     * @param observeRelease runs if what the header says about the release counts as the member's
      * @param handler carries out the requests that are allowed
      */
     public RequestHandler admit(
-            RequestBatch batch, String process, Runnable observeHeader, RequestHandler handler) {
+            RequestBatch batch,
+            String process,
+            Runnable observeState,
+            Runnable observeRelease,
+            RequestHandler handler) {
         NodeId sender = batch.header().sender();
         Origin origin = identify(batch, process);
         // A request for data is never carried out without its header, whose horizon protects P7.
         if (origin == Origin.MEMBER
                 || (origin == Origin.UNKNOWN
                         && !batch.items().stream().allMatch(item -> item.request().isGossip()))) {
-            observeHeader.run();
+            observeState.run();
         } else {
             failureDetector.observeProcess(sender, process);
+        }
+        // A replaced machine may ask for data before it sends its ring. If the member itself runs
+        // an older release, its next reply shows that.
+        boolean isOlder = batch.header().conditionSupport() == ConditionSupport.NONE;
+        if (origin == Origin.MEMBER || (origin == Origin.UNKNOWN && !isOlder)) {
+            observeRelease.run();
         }
         if (origin == Origin.ELSEWHERE) {
             batch.items().forEach(item -> observeFromElsewhere(sender, item.request()));

@@ -65,6 +65,7 @@ class ReplicationControllerTest {
     void heal() {
         second.replica.silent = false;
         second.replica.buggy = false;
+        second.restrictedHandler = null;
         second.faults.heal();
     }
 
@@ -99,6 +100,18 @@ class ReplicationControllerTest {
         assertThat(answer.text()).isEqualTo("world");
         assertThat(answer.header("Dynamo-Replicas")).isEqualTo("n1=newest n2=newest");
         await().until(() -> second.replica.cells.containsKey(Key.utf8("hello")));
+    }
+
+    @Test
+    void aWriteOfAProcessThatTheNodeRestrictsIsNotStored() throws IOException {
+        second.restrictedHandler =
+                (_, _, onReply) ->
+                        onReply.accept(new Reply.Refused(Reason.NOT_SYNCHRONISED, "replaced"));
+
+        RawHttp.Answer answer = RawHttp.send(first.port(), "PUT", "/kv/old?w=2", "", new byte[1]);
+
+        assertThat(answer.status()).isGreaterThanOrEqualTo(500);
+        assertThat(second.replica.cells).doesNotContainKey(Key.utf8("old"));
     }
 
     @Test

@@ -185,6 +185,10 @@ final class AddressedMachines {
             sharesRings = false;
         }
 
+        void resumeSharingRings() {
+            sharesRings = true;
+        }
+
         /** Queues a task in the event loop of the node, unless the node is down. */
         void run(Consumer<Node> task) {
             if (node() != null) {

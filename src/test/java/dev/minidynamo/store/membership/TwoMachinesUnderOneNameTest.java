@@ -19,6 +19,11 @@ import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.membership.AddressedMachines.Machine;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -208,5 +214,49 @@ class TwoMachinesUnderOneNameTest {
 
         assertThat(read).isInstanceOf(ReadOutcome.Unavailable.class);
         assertThat(write).isNotInstanceOf(WriteOutcome.Written.class);
+    }
+
+    @Test
+    void anOlderReleaseThatReadsBeforeItNamesItsAddressBlocksNoConditionalWrite() {
+        replaceN2();
+        newN2.stop();
+        SimNodeTools.setSendsConditionSupport(oldN2.host, false);
+
+        oldN2.restart();
+        for (Key key : keys(0, 10)) {
+            oldN2.run(node -> node.coordinator().get(key, r(3), _ -> {}));
+        }
+        story.waitFor(seconds(5));
+
+        assertThat(create(n1, key("seat"))).isWritten();
+    }
+
+    @Test
+    void theHeaderOfARequestForDataCountsBeforeItsProcessHasNamedItsAddress() {
+        BatchHeader usual = n3.node().header();
+        BatchHeader ofEmptyNode =
+                new BatchHeader(
+                        usual.sender(),
+                        usual.ringFingerprint(),
+                        usual.timestamp(),
+                        n3.node().failureDetector().clusterMillis(),
+                        RecordCountWatermark.NONE);
+        RequestBatch.Item item =
+                new RequestBatch.Item(1_000, Priority.CLIENT, new Request.TreeHashes(0, List.of()));
+        assertThat(n1.node().failureDetector().mayAnswer(usual.sender())).isTrue();
+
+        n1.node().admit(new RequestBatch(ofEmptyNode, List.of(item)), "new", n1.node().handler());
+
+        assertThat(n1.node().failureDetector().mayAnswer(usual.sender())).isFalse();
+    }
+
+    @Test
+    void oneMemberWithAWrongAddressDoesNotMakeANodeCatchUpAgain() {
+        startWithNewFile(n3);
+        story.waitFor(seconds(5));
+
+        assertThat(oldN2.node().gossip().addresses().lookingElsewhere())
+                .containsExactly(n3.member.id());
+        assertThat(oldN2.node().catchUp().pendingPartitions()).isZero();
     }
 }
