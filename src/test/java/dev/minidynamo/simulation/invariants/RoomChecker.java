@@ -1,6 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -22,6 +23,9 @@ public final class RoomChecker {
 
     /** Half a segment. A compaction for less is not worth the copying. */
     private static final long MAX_GARBAGE_BYTES = 4 << 10;
+
+    /** The least age and several passes. The last client has ended before this time begins. */
+    private static final long REMOVAL_MILLIS = 30_000;
 
     private RoomChecker() {}
 
@@ -50,6 +54,7 @@ public final class RoomChecker {
                 InvariantViolation.check(
                         entry == null
                                 || entry.deadSinceMillis() > now
+                                || keepsSweeperBusy(cluster, HiddenKey.clientKeyOf(key), now)
                                 || (log != running.store().cells() && isAlive(cluster, key, now)),
                         "P9",
                         () -> node.id + " still holds " + entry + "; " + describe(cluster, key));
@@ -64,6 +69,17 @@ public final class RoomChecker {
         return cluster.members().stream()
                 .map(node -> node.node().store().entry(key))
                 .anyMatch(copy -> copy != null && copy.deadSinceMillis() > nowMillis);
+    }
+
+    /**
+     * On full disks, the sweeper needs many ballots for an abandoned proposal, or cannot settle it
+     * at all. The entries of such a key have to go only after the healing.
+     */
+    private static boolean keepsSweeperBusy(SimCluster cluster, Key key, long nowMillis) {
+        return cluster.members().stream()
+                .flatMap(node -> HiddenKey.allOf(key).stream().map(node.node().store()::entry))
+                .anyMatch(hidden ->
+                        hidden != null && hidden.deadSinceMillis() > nowMillis - REMOVAL_MILLIS);
     }
 
     private static List<String> describe(SimCluster cluster, Key key) {
