@@ -21,7 +21,7 @@ public final class KeyLimits {
     public static final int MAX_BATCH_BYTES = 4 << 20;
 
     /** The content type is stored with every copy of the value. */
-    private static final int MAX_CONTENT_TYPE_CHARS = 255;
+    public static final int MAX_CONTENT_TYPE_CHARS = 255;
 
     /** The longest {@code wait} of a read. Proxies and browsers allow a request about this long. */
     public static final int MAX_WAIT_SECONDS = 60;
