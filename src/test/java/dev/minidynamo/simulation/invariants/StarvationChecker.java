@@ -45,7 +45,9 @@ public final class StarvationChecker {
         List<SimNode> writers = cluster.members().stream().limit(3).toList();
         ClusterConfig config = writers.getFirst().node().ring().members().config();
         if (cluster.plan.steps().stream().noneMatch(PlanStep.ConditionalClient.class::isInstance)
-                || config.r() + config.w() <= config.n()) {
+                || config.r() + config.w() <= config.n()
+                // A single owner needs no messages, and writes many times before a rival is heard.
+                || config.n() == 1) {
             return;
         }
         cluster.members()
