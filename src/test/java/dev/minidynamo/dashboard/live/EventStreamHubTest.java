@@ -116,7 +116,8 @@ class EventStreamHubTest {
 
         await().until(() -> received(page).contains("event " + (MANY - 1)));
         assertThat(Pattern.compile("event:snapshot").matcher(received(page)).results()).hasSize(2);
-        assertThat(received(page)).contains("\"parts\":{\"scenario/handoff\":");
+        await().untilAsserted(() ->
+                assertThat(received(page)).contains("\"parts\":{\"scenario/handoff\":"));
         timeline.add("n1", "hints", "hint stored", "one more");
         await().until(() -> received(page).contains("one more"));
     }

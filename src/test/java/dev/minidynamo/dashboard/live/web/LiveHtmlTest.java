@@ -139,12 +139,23 @@ class LiveHtmlTest extends AbstractDashboardTest {
                         "scenario:mydviyz1:tea",
                         "cart/scenario:mydviyz1:ann",
                         "scenario:mydviyz1:soup",
-                        "soup")) {
+                        "scenario:mydviyz2:soup")) {
             copies.copy(key, "leek", MINUTE, "n1");
         }
 
         assertThat(page(copies.in(SampleSnapshots.healthy(3))).select("#copies th").eachText())
-                .containsExactly("tea", "cart/ann", "scenario:mydviyz1:soup", "soup");
+                .containsExactly(
+                        "tea", "cart/ann", "scenario:mydviyz1:soup", "scenario:mydviyz2:soup");
+    }
+
+    @Test
+    void theKeysOfScenariosGiveWayToTheUsersOwn() {
+        SampleCopies copies = new SampleCopies();
+        copies.copy("scenario:mydviyz1:tea", "green", MINUTE, "n1");
+        copies.copy("soup", "leek", MINUTE, "n1");
+
+        assertThat(page(copies.in(SampleSnapshots.healthy(3))).select("#copies th").eachText())
+                .containsExactly("soup");
     }
 
     @Test
