@@ -31,7 +31,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
         public Iterator<String> iterator() {
             String all =
                     "read-repair shopping-cart last-seat quorum-loss cold-keys gray-failure"
-                        + " tombstone durability grow-and-shrink handoff";
+                            + " tombstone durability grow-and-shrink handoff";
             return List.of(all.split(" ")).iterator();
         }
     }
@@ -42,8 +42,8 @@ public final class ScenarioCommand extends AbstractClientCommand {
             completionCandidates = Names.class,
             description =
                     "The name of the scenario: ${COMPLETION-CANDIDATES}. After last-seat, which"
-                        + " makes conditional writes, no node may return to a version before"
-                        + " 1.3.0.")
+                            + " makes conditional writes, no node may return to a version before"
+                            + " 1.3.0.")
     private String name = "";
 
     @Option(

@@ -20,7 +20,7 @@ final class LastSeatScenario implements Scenario.Script {
 
     static final String WARNING =
             "This scenario makes conditional writes. Afterwards, no node of this cluster may return"
-                + " to a version before 1.3.0.";
+                    + " to a version before 1.3.0.";
 
     private static final String FREE = "free";
 
@@ -56,7 +56,7 @@ final class LastSeatScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Bob books seat-1 too",
                         "Bob replaces Ann, and both were told that they have the seat. A quorum"
-                            + " does not check what a client has read.",
+                                + " does not check what a client has read.",
                         () -> bookWithoutCondition(bob)),
                 new ScenarioStep(
                         "Ann and Bob both read that seat-2 is free",
@@ -65,12 +65,12 @@ final class LastSeatScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Ann books seat-2, only if it is unchanged",
                         "The seat still has the version that Ann has read, so the owners store"
-                            + " Ann.",
+                                + " Ann.",
                         this::annWins),
                 new ScenarioStep(
                         "Bob books seat-2, only if it is unchanged",
                         "The seat has changed since Bob read it. He gets 412, and Ann keeps the"
-                            + " seat.",
+                                + " seat.",
                         this::bobLoses));
     }
 
@@ -153,6 +153,6 @@ final class LastSeatScenario implements Scenario.Script {
     @Override
     public String result() {
         return "Without a condition, both bookings of seat-1 succeeded, and Ann's was lost. With a"
-                   + " condition, Ann got seat-2, and Bob got 412.";
+                + " condition, Ann got seat-2, and Bob got 412.";
     }
 }

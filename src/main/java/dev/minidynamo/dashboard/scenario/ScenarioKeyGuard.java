@@ -28,7 +28,7 @@ class ScenarioKeyGuard implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final String REFUSAL =
             "Nothing was sent, because the running scenario needs its keys unchanged. Wait for it"
-                + " or abort it.";
+                    + " or abort it.";
 
     private final ScenarioService scenarios;
 

@@ -42,7 +42,7 @@ public final class QueryParameters {
 
     private static final String USE_HEADER =
             "; a condition is a header: send the ETag of the value in If-Match, or If-None-Match: *"
-                + " to write only if the key has no value";
+                    + " to write only if the key has no value";
 
     private final Map<String, byte[]> parameters = new TreeMap<>();
 

@@ -199,7 +199,7 @@ class TlsIT {
     private static String status(String host, String url) throws Exception {
         shell(
                 "curl -sS --cacert tls/authority.pem --cert tls/client.p12:$TLS_PASSWORD"
-                    + " --cert-type P12 -o /dev/null -w '%{http_code}' -H 'Host: "
+                        + " --cert-type P12 -o /dev/null -w '%{http_code}' -H 'Host: "
                         + host
                         + "' "
                         + url

@@ -127,7 +127,7 @@ class EarlyRemovalIsSafeTest {
         assertThat(fill("next/", 1, 0)).isGreaterThan(keys * 3 / 4);
         assertThatRefusalAndHealthSay(
                 "full; delete keys, or increase the setting heap (-Xmx if you start the node with"
-                    + " --id)");
+                        + " --id)");
     }
 
     @Test
