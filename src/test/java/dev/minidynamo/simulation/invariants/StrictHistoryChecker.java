@@ -101,13 +101,25 @@ public final class StrictHistoryChecker {
                 : version;
     }
 
+    /** With N=1, no message shows a value that its owner has coordinated. */
+    private RecordedOperation acknowledgedAs(Key key, Version version) {
+        return answers.stream()
+                .map(Answer::operation)
+                .filter(write ->
+                        write.acknowledged()
+                                && write.key.equals(key)
+                                && write.version().equals(version))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Returns the put or delete that left this version, or null. */
     private RecordedOperation writeOf(Key key, Version version) {
         return switch (monitor.versions().cell(key, version)) {
             case null ->
                     monitor.versions().isDelete(key, version) // which no message contained
                             ? monitor.history().deletes().of(key, version)
-                            : null;
+                            : acknowledgedAs(key, version);
             case Siblings _ -> null;
             case Cell.Live live -> monitor.putOf(key, live);
             case Cell.Tombstone tombstone -> monitor.history().deletes().of(key, version);
