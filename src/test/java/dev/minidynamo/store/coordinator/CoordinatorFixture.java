@@ -215,9 +215,19 @@ public final class CoordinatorFixture implements Transport {
 
     // ---- what the client does
 
+    /** Begins a write with the cluster's W. Its outcome appears in {@link #written}. */
+    void put(QuorumMode mode) {
+        put(ring.members().config().w(), mode);
+    }
+
     void put(int w, QuorumMode mode) {
         ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
         coordinator.put(KEY, value, new OperationOptions(w, mode, 1_000), o -> written = o);
+    }
+
+    /** Begins a read with the cluster's R. Its outcome appears in {@link #read}. */
+    void get(QuorumMode mode) {
+        get(ring.members().config().r(), mode);
     }
 
     public void get(int r, QuorumMode mode) {
@@ -234,6 +244,20 @@ public final class CoordinatorFixture implements Transport {
     }
 
     // ---- what the nodes do
+
+    /** Returns one of the key's N owners on the current ring. The first has the number 1. */
+    ScriptedReplica owner(int number) {
+        return new ScriptedReplica(this, ring.preferenceList(KEY).owners().get(number - 1));
+    }
+
+    /** Returns one of the nodes that follow the owners. The first has the number 1. */
+    ScriptedReplica fallback(int number) {
+        return new ScriptedReplica(this, ring.preferenceList(KEY).fallbacks().get(number - 1));
+    }
+
+    int placeOf(NodeId node) {
+        return order.indexOf(node);
+    }
 
     public NodeId id(int place) {
         return order.get(place);
@@ -270,6 +294,12 @@ public final class CoordinatorFixture implements Transport {
                     waiting.remove(sent);
                     sent.onReply.accept(reply);
                 });
+    }
+
+    void remainingWritesTimeOut() {
+        while (!versionsSent().isEmpty()) {
+            storesAny(FAILED);
+        }
     }
 
     /** The versions of all writes that wait for an answer. */
@@ -332,6 +362,11 @@ public final class CoordinatorFixture implements Transport {
             }
         }
         throw new AssertionError(order.get(place) + " was not asked that; waiting: " + waiting);
+    }
+
+    void assertClientStillWaits() {
+        assertThat(written).isNull();
+        assertThat(read).isNull();
     }
 
     void nobodyWasSentAWrite() {

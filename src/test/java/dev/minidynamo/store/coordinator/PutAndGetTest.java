@@ -1,376 +1,425 @@
 package dev.minidynamo.store.coordinator;
 
-import static dev.minidynamo.store.coordinator.CoordinatorFixture.FAILED;
-import static dev.minidynamo.store.coordinator.CoordinatorFixture.NOT_SYNCHRONISED;
-import static dev.minidynamo.store.coordinator.CoordinatorFixture.found;
 import static dev.minidynamo.store.coordinator.CoordinatorFixture.version;
+import static dev.minidynamo.store.coordinator.CoordinatorSetup.ofNodes;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
+import static dev.minidynamo.store.protocol.Reply.Reason.CLOCK_AHEAD;
+import static dev.minidynamo.store.protocol.Reply.Reason.CONFLICT;
+import static dev.minidynamo.store.protocol.Reply.Reason.DEADLINE_PASSED;
+import static dev.minidynamo.store.protocol.Reply.Reason.NOT_SYNCHRONISED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
-import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.protocol.Reply;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The two rounds of a request, answer by answer. */
+/**
+ * Follows reads and writes of one key, reply by reply. The coordinator is real, and each test plays
+ * the replicas. Unless a test says otherwise, N is 3, and R and W are 2.
+ */
 class PutAndGetTest {
 
-    private static final Reply ACK = new Reply.Written();
-    private static final Reply NOTHING = new Reply.Missing();
-
-    /** Ahead of the coordinator's clock. */
+    /** The time of a version that is ahead of the coordinator's clock, in milliseconds. */
     private static final long LATE = 1_000_300;
 
+    /** The time of a version that was written a second ago. */
     private static final long EARLY = 999_000;
 
     @Test
     @DisplayName("P2: a sloppy write is done at W acknowledgements, in one round")
     void aSloppyWriteIsDoneAtWAcknowledgements() {
-        CoordinatorFixture fixture = new CoordinatorFixture(3, 3, 2, 2);
-        fixture.put(2, QuorumMode.SLOPPY);
-        fixture.stores(0, ACK);
-        assertThat(fixture.written).isNull();
-        fixture.stores(1, ACK);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        CoordinatorFixture cluster = ofNodes(3).start();
+        cluster.put(SLOPPY);
+
+        cluster.owner(1).acknowledgesWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(2).acknowledgesWrite();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
     @DisplayName("P1: a primary and its fallback are one copy")
     void aPrimaryAndItsFallbackCountOnce() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.SLOPPY);
-        fixture.silence();
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(SLOPPY);
+
+        cluster.silence();
         for (int fallbackThenTwoHints = 0; fallbackThenTwoHints < 3; fallbackThenTwoHints++) {
-            fixture.stores(3, ACK);
+            cluster.fallback(1).acknowledgesWrite();
         }
-        fixture.stores(0, ACK);
-        assertThat(fixture.written).isNull();
-        fixture.stores(1, ACK);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        cluster.owner(1).acknowledgesWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(2).acknowledgesWrite();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
     @DisplayName("P5: a strict write is stamped once, above the newest version of a quorum")
     void aStrictWriteIsStampedAboveWhatAQuorumHolds() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.STRICT);
-        fixture.tells(0, NOTHING);
-        fixture.nobodyWasSentAWrite();
-        fixture.tells(1, found(LATE));
-        Version stamped = fixture.stores(0, ACK).cell().version();
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(STRICT);
+
+        cluster.owner(1).findsNothing();
+        cluster.nobodyWasSentAWrite();
+        cluster.owner(2).findsValue(LATE);
+        Version stamped = cluster.owner(1).acknowledgesWrite();
         assertThat(stamped).isGreaterThan(version(LATE));
-        assertThat(fixture.stores(1, new Reply.Superseded(version(LATE + 1))).cell().version())
-                .isEqualTo(stamped);
-        assertThat(fixture.written)
+        assertThat(cluster.owner(2).keepsNewerVersion(LATE + 1)).isEqualTo(stamped);
+        assertThat(cluster.written)
                 .isInstanceOfSatisfying(
                         WriteOutcome.Written.class,
                         done -> assertThat(done.version()).isEqualTo(stamped));
-        assertThat(fixture.written.rounds().asked().replicas())
+        assertThat(cluster.written.rounds().asked().replicas())
                 .extracting(ReplicaAnswer::version)
                 .contains(version(LATE));
     }
 
     @Test
-    @DisplayName("P5: who cannot tell what it holds does not count as a copy either")
+    @DisplayName("P5: a replica that has not caught up counts in neither round")
     void aReplicaThatHasNotCaughtUpDoesNotCount() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.STRICT);
-        fixture.tells(0, NOT_SYNCHRONISED);
-        fixture.tells(1, NOTHING);
-        fixture.tells(2, NOTHING);
-        fixture.stores(0, ACK);
-        fixture.stores(1, ACK);
-        assertThat(fixture.written).isNull();
-        fixture.stores(2, ACK);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(STRICT);
+
+        cluster.owner(1).refusesRead(NOT_SYNCHRONISED);
+        cluster.owner(2).findsNothing();
+        cluster.owner(3).findsNothing();
+        cluster.owner(1).acknowledgesWrite();
+        cluster.owner(2).acknowledgesWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(3).acknowledgesWrite();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
     @DisplayName("P2: a strict write whose replicas do not tell their versions never appears")
     void aStrictWriteWithoutAQuorumIsRejectedUnsent() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.STRICT);
-        fixture.tells(0, NOT_SYNCHRONISED);
-        fixture.tells(1, FAILED);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Rejected.class);
-        fixture.tells(2, NOTHING);
-        fixture.nobodyWasSentAWrite();
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(STRICT);
+
+        cluster.owner(1).refusesRead(NOT_SYNCHRONISED);
+        cluster.owner(2).timesOutOnRead();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Rejected.class);
+        cluster.owner(3).findsNothing();
+        cluster.nobodyWasSentAWrite();
     }
 
     @Test
-    @DisplayName("P5: a write that meets another ring is stored there, under the stamp that it had")
+    @DisplayName("P5: if the ring changes, a write goes to the new owners with the same version")
     void aWriteGoesOnAfterAChangeOfTheRing() {
-        CoordinatorFixture fixture = new CoordinatorFixture(5, 3, 2, 2);
-        fixture.put(2, QuorumMode.STRICT);
-        fixture.tells(0, NOTHING);
-        fixture.tells(1, NOTHING);
-        Version stamped = fixture.stores(0, ACK).cell().version();
-        fixture.firstOwnerLeaves();
-        fixture.stores(0, ACK);
-        assertThat(fixture.written).isNull();
-        fixture.tells(0, NOTHING);
-        fixture.tells(1, NOTHING);
-        assertThat(fixture.stores(0, ACK).cell().version()).isEqualTo(stamped);
-        assertThat(fixture.stores(1, ACK).cell().version()).isEqualTo(stamped);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        CoordinatorFixture cluster = ofNodes(5).start();
+        cluster.put(STRICT);
+
+        cluster.owner(1).findsNothing();
+        cluster.owner(2).findsNothing();
+        Version stamped = cluster.owner(1).acknowledgesWrite();
+        cluster.firstOwnerLeaves();
+        cluster.owner(1).acknowledgesWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(1).findsNothing();
+        cluster.owner(2).findsNothing();
+        assertThat(cluster.owner(1).acknowledgesWrite()).isEqualTo(stamped);
+        assertThat(cluster.owner(2).acknowledgesWrite()).isEqualTo(stamped);
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
-    @DisplayName("P5: a read that meets another ring asks there")
+    @DisplayName("P5: a read asks the new owners if the ring changes")
     void aReadBeginsAnewAfterAChangeOfTheRing() {
-        CoordinatorFixture fixture = new CoordinatorFixture(5, 3, 2, 2);
-        fixture.get(2, QuorumMode.STRICT);
-        fixture.tells(0, NOTHING);
-        fixture.firstOwnerLeaves();
-        fixture.tells(0, NOTHING);
-        assertThat(fixture.read).isNull();
-        fixture.tells(0, found(EARLY));
-        fixture.tells(2, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(5).start();
+        cluster.get(STRICT);
+
+        cluster.owner(1).findsNothing();
+        cluster.firstOwnerLeaves();
+        cluster.owner(1).findsNothing();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(1).findsValue(EARLY);
+        cluster.owner(3).findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     @DisplayName("P5: a strict read answers once W replicas hold its value")
     void aStrictReadHasAQuorumHoldWhatItAnswers() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.get(2, QuorumMode.STRICT);
-        fixture.tells(0, found(EARLY));
-        fixture.tells(1, found(EARLY + 1));
-        assertThat(fixture.read).isNull();
-        assertThat(fixture.stores(0, ACK).cell().version()).isEqualTo(version(EARLY + 1));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.get(STRICT);
+
+        cluster.owner(1).findsValue(EARLY);
+        cluster.owner(2).findsValue(EARLY + 1);
+        cluster.assertClientStillWaits();
+
+        assertThat(cluster.owner(1).acknowledgesWrite()).isEqualTo(version(EARLY + 1));
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
-    @DisplayName("P3: a strict read also takes the answer of one that it did not need at first")
+    @DisplayName("P3: a strict read uses the third replica if a repair fails")
     void aStrictReadGoesOnWithTheThirdReplica() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.get(2, QuorumMode.STRICT);
-        fixture.tells(0, NOTHING);
-        fixture.tells(1, found(EARLY));
-        fixture.stores(0, FAILED);
-        assertThat(fixture.read).isNull();
-        fixture.tells(2, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.get(STRICT);
+
+        cluster.owner(1).findsNothing();
+        cluster.owner(2).findsValue(EARLY);
+        cluster.owner(1).timesOutOnWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(3).findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     void aStrictReadOfWhatAQuorumHoldsNeedsNoSecondRound() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.get(2, QuorumMode.STRICT);
-        fixture.tells(0, found(EARLY));
-        fixture.tells(1, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
-        fixture.nobodyWasSentAWrite();
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.get(STRICT);
+
+        cluster.owner(1).findsValue(EARLY);
+        cluster.owner(2).findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
+        cluster.nobodyWasSentAWrite();
     }
 
     @Test
-    @DisplayName("P3: a fallback that holds nothing does not say that there is nothing")
+    @DisplayName("P3: a fallback that holds nothing does not prove that the key is missing")
     void aFallbackThatHoldsNothingSaysNothing() {
-        CoordinatorFixture fixture = new CoordinatorFixture(3, 2, 1, 2);
-        fixture.down(0);
-        fixture.get(1, QuorumMode.SLOPPY);
-        fixture.tells(2, NOTHING);
-        assertThat(fixture.read).isNull();
-        fixture.tells(1, FAILED);
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Unavailable.class);
+        CoordinatorFixture cluster = ofNodes(3).n(2).r(1).start();
+        cluster.owner(1).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.fallback(1).findsNothing();
+        cluster.assertClientStillWaits();
+
+        cluster.owner(2).timesOutOnRead();
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Unavailable.class);
     }
 
     @Test
     void aFallbackThatHoldsNothingCountsBesideAValue() {
-        CoordinatorFixture fixture = new CoordinatorFixture(3, 2, 2, 2);
-        fixture.down(0);
-        fixture.get(2, QuorumMode.SLOPPY);
-        fixture.tells(2, NOTHING);
-        fixture.tells(1, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(3).n(2).start();
+        cluster.owner(1).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.fallback(1).findsNothing();
+        cluster.owner(2).findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     @DisplayName("P7: an old hint answers nothing while an owner may know of a delete")
     void theReplyOfAnOwnerTakesPrecedenceOverAHint() {
-        CoordinatorFixture fixture = new CoordinatorFixture(5, 3, 2, 2);
-        fixture.down(0);
-        fixture.down(1);
-        fixture.get(2, QuorumMode.SLOPPY);
-        fixture.tells(4, NOTHING);
-        fixture.tells(3, found(EARLY));
-        assertThat(fixture.read).isNull();
-        fixture.tells(2, new Reply.Found(new Cell.Tombstone(version(EARLY + 1))));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.NotFound.class);
+        CoordinatorFixture cluster = ofNodes(5).start();
+        cluster.owner(1).goesDown();
+        cluster.owner(2).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.fallback(2).findsNothing();
+        cluster.fallback(1).findsValue(EARLY);
+        cluster.assertClientStillWaits();
+
+        cluster.owner(3).findsTombstone(EARLY + 1);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     @Test
     @DisplayName("P3: hints answer where no owner can")
     void hintsAnswerWhereNoOwnerCan() {
-        CoordinatorFixture fixture = new CoordinatorFixture(5, 3, 2, 2);
-        fixture.down(0);
-        fixture.down(1);
-        fixture.get(2, QuorumMode.SLOPPY);
-        fixture.tells(4, NOTHING);
-        fixture.tells(3, found(EARLY));
-        fixture.tells(2, FAILED);
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(5).start();
+        cluster.owner(1).goesDown();
+        cluster.owner(2).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.fallback(2).findsNothing();
+        cluster.fallback(1).findsValue(EARLY);
+        cluster.owner(3).timesOutOnRead();
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     @DisplayName("P3: a node that leaves the ring still answers for what it owned")
     void aNodeThatLeavesStillAnswers() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.firstOwnerBeginsToLeave();
-        fixture.down(1);
-        fixture.get(2, QuorumMode.SLOPPY);
-        fixture.tells(2, NOT_SYNCHRONISED);
-        fixture.tells(0, found(EARLY));
-        fixture.tells(3, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        ScriptedReplica leaving = cluster.owner(1);
+        cluster.firstOwnerBeginsToLeave();
+        cluster.owner(2).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.owner(3).refusesRead(NOT_SYNCHRONISED);
+        cluster.owner(1).findsValue(EARLY);
+        leaving.findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
-    @DisplayName("P3: that there is nothing is said only when no fallback may hold a hint")
+    @DisplayName("P3: a key is reported missing only if no fallback may hold a hint")
     void aReadAwaitsAHint() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 2, 1, 2);
-        fixture.down(0);
-        fixture.get(1, QuorumMode.SLOPPY);
-        fixture.tells(1, NOTHING);
-        assertThat(fixture.read).isNull();
-        fixture.tells(2, found(EARLY));
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        CoordinatorFixture cluster = ofNodes(4).n(2).r(1).start();
+        cluster.owner(1).goesDown();
+        cluster.get(SLOPPY);
+
+        cluster.owner(2).findsNothing();
+        cluster.assertClientStillWaits();
+
+        cluster.fallback(1).findsValue(EARLY);
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     void aReadOfNothingIsAnAnswerToo() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.get(2, QuorumMode.SLOPPY);
-        fixture.tells(0, NOTHING);
-        fixture.tells(1, NOTHING);
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.NotFound.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.get(SLOPPY);
+
+        cluster.owner(1).findsNothing();
+        cluster.owner(2).findsNothing();
+
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     @Test
-    @DisplayName("P12: what a read keeps for the last replica is counted, and let go if it is much")
+    @DisplayName("P12: a value that is kept for repairs is counted, and dropped if it is large")
     void aReadKeepsItsValueForRepairsOnlyWhereThereIsRoom() {
         for (int bytes : new int[] {1, 40 << 20}) {
             boolean room = bytes == 1;
-            CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 1, 3);
-            fixture.get(1, QuorumMode.SLOPPY);
-            fixture.tells(0, found(EARLY, bytes));
-            assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
-            assertThat(fixture.heldBytes()).isEqualTo(room ? bytes : 0);
-            fixture.tells(1, NOTHING);
-            fixture.tells(2, NOTHING);
-            assertThat(fixture.heldBytes()).isZero();
+            CoordinatorFixture cluster = ofNodes(4).r(1).w(3).start();
+            cluster.get(SLOPPY);
+
+            cluster.owner(1).findsValue(EARLY, bytes);
+
+            assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
+            assertThat(cluster.heldBytes()).isEqualTo(room ? bytes : 0);
+            cluster.owner(2).findsNothing();
+            cluster.owner(3).findsNothing();
+            assertThat(cluster.heldBytes()).isZero();
             if (room) {
-                fixture.stores(1, ACK);
-                fixture.stores(2, ACK);
+                cluster.owner(2).acknowledgesWrite();
+                cluster.owner(3).acknowledgesWrite();
             }
-            fixture.nobodyWasSentAWrite();
+            cluster.nobodyWasSentAWrite();
         }
     }
 
     @Test
     void aReadThatMustNotRepairSendsNoWrite() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 1, 3);
-        OperationOptions options = new OperationOptions(1, QuorumMode.SLOPPY, 1_000, null, false);
-        fixture.coordinator.get(CoordinatorFixture.KEY, options, read -> fixture.read = read);
+        CoordinatorFixture cluster = ofNodes(4).r(1).w(3).start();
+        OperationOptions options = new OperationOptions(1, SLOPPY, 1_000, null, false);
+        cluster.coordinator.get(CoordinatorFixture.KEY, options, read -> cluster.read = read);
 
-        fixture.tells(0, found(EARLY, 1));
-        fixture.tells(1, NOTHING);
-        fixture.tells(2, NOTHING);
+        cluster.owner(1).findsValue(EARLY);
+        cluster.owner(2).findsNothing();
+        cluster.owner(3).findsNothing();
 
-        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
-        assertThat(fixture.heldBytes()).isZero();
-        fixture.nobodyWasSentAWrite();
+        assertThat(cluster.read).isInstanceOf(ReadOutcome.Value.class);
+        assertThat(cluster.heldBytes()).isZero();
+        cluster.nobodyWasSentAWrite();
     }
-
-    private static final Reply CONFLICT =
-            new Reply.Refused(Reply.Reason.CONFLICT, "merge the values first");
 
     @Test
     @DisplayName("P2: a full cart refuses a write only if no owner may have stored it")
     void aConflictAtOneOwnerDoesNotHideWhatASilentOneMayHaveStored() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2, "k");
-        fixture.put(2, QuorumMode.SLOPPY);
-        fixture.stores(0, CONFLICT);
-        fixture.stores(1, CONFLICT);
-        assertThat(fixture.written).isNull();
-        fixture.stores(2, FAILED);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Indeterminate.class);
+        CoordinatorFixture cluster = ofNodes(4).withSiblings().start();
+        cluster.put(SLOPPY);
+
+        cluster.owner(1).refusesWrite(CONFLICT);
+        cluster.owner(2).refusesWrite(CONFLICT);
+        cluster.assertClientStillWaits();
+
+        cluster.owner(3).timesOutOnWrite();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Indeterminate.class);
     }
 
     @Test
     void aWriteThatAllOwnersRefuseLeavesNoHintEvenIfOneIsDown() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2, "k");
-        fixture.down(2);
-        fixture.put(2, QuorumMode.SLOPPY);
-        fixture.stores(0, CONFLICT);
-        fixture.stores(1, CONFLICT);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Conflict.class);
-        fixture.nobodyWasSentAWrite();
+        CoordinatorFixture cluster = ofNodes(4).withSiblings().start();
+        cluster.owner(3).goesDown();
+        cluster.put(SLOPPY);
+
+        cluster.owner(1).refusesWrite(CONFLICT);
+        cluster.owner(2).refusesWrite(CONFLICT);
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Conflict.class);
+        cluster.nobodyWasSentAWrite();
     }
 
     @Test
     void aCartsHintForAnOwnerThatIsDownFollowsTheFirstAnswer() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 3, "k");
-        fixture.down(2);
-        fixture.put(3, QuorumMode.SLOPPY);
-        fixture.stores(0, ACK);
-        fixture.stores(1, ACK);
-        assertThat(fixture.written).isNull();
-        fixture.stores(3, ACK);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        CoordinatorFixture cluster = ofNodes(4).w(3).withSiblings().start();
+        cluster.owner(3).goesDown();
+        cluster.put(SLOPPY);
+
+        cluster.owner(1).acknowledgesWrite();
+        cluster.owner(2).acknowledgesWrite();
+        cluster.assertClientStillWaits();
+
+        cluster.fallback(1).acknowledgesWrite();
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
     void aWriteWhoseReadHasUsedUpTheTimeoutDoesNotBlameTheClocks() {
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.STRICT);
-        fixture.tells(0, CoordinatorFixture.found(1));
-        for (int i = 0; i < 3; i++) {
-            fixture.silence();
-        }
-        fixture.tells(1, CoordinatorFixture.found(1));
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(STRICT);
 
-        assertThat(((WriteOutcome.Rejected) fixture.written).why()).contains("timed out before");
-        fixture.nobodyWasSentAWrite();
+        cluster.owner(1).findsValue(EARLY);
+        for (int i = 0; i < 3; i++) {
+            cluster.silence();
+        }
+        cluster.owner(2).findsValue(EARLY);
+
+        assertThat(((WriteOutcome.Rejected) cluster.written).why()).contains("timed out before");
+        cluster.nobodyWasSentAWrite();
     }
 
     @Test
     @DisplayName("P2: a write that all clocks refuse is rejected once the last one has answered")
     void aWriteThatAllReplicasRefuseIsRejected() {
-        Reply ahead = new Reply.Refused(Reply.Reason.CLOCK_AHEAD, "");
-        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2);
-        fixture.put(2, QuorumMode.SLOPPY);
-        fixture.stores(0, ahead);
-        fixture.stores(1, ahead);
-        assertThat(fixture.written).isNull();
-        fixture.stores(2, ahead);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Rejected.class);
+        CoordinatorFixture cluster = ofNodes(4).start();
+        cluster.put(SLOPPY);
+
+        cluster.owner(1).refusesWrite(CLOCK_AHEAD);
+        cluster.owner(2).refusesWrite(CLOCK_AHEAD);
+        cluster.assertClientStillWaits();
+
+        cluster.owner(3).refusesWrite(CLOCK_AHEAD);
+
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
     @Test
     @DisplayName(
             "P14: a 503 has the context with which a repeated write replaces the first attempt")
     void theContextOfAFailedWriteIncludesTheWriteWhateverTheOwnersAnswered() {
-        CoordinatorFixture fixture = new CoordinatorFixture(3, 3, 2, 2, "k");
-        fixture.put(2, QuorumMode.SLOPPY);
-        Version first =
-                fixture.stores(0, new Reply.Refused(Reply.Reason.DEADLINE_PASSED, ""))
-                        .cell()
-                        .version();
-        fixture.stores(1, FAILED);
-        fixture.stores(2, FAILED);
-        for (int hints = 0; hints < 3; hints++) {
-            fixture.storesAny(FAILED);
-        }
-        assertThat(fixture.written)
+        CoordinatorFixture cluster = ofNodes(3).withSiblings().start();
+        cluster.put(SLOPPY);
+
+        Version first = cluster.owner(1).refusesWrite(DEADLINE_PASSED);
+        cluster.owner(2).timesOutOnWrite();
+        cluster.owner(3).timesOutOnWrite();
+        cluster.remainingWritesTimeOut();
+        assertThat(cluster.written)
                 .isInstanceOfSatisfying(
                         WriteOutcome.Indeterminate.class,
                         failed -> assertThat(failed.repeatWith().hasSeen(first)).isTrue());
@@ -379,14 +428,15 @@ class PutAndGetTest {
     @Test
     @DisplayName("P14: the timer of a round on an earlier ring sends nothing")
     void aRoundThatAChangeOfTheRingHasEndedSendsNoHints() {
-        CoordinatorFixture fixture = new CoordinatorFixture(6, 3, 2, 2, "k");
-        fixture.put(2, QuorumMode.SLOPPY);
-        Version first = fixture.stores(0, ACK).cell().version();
-        fixture.firstOwnerLeaves();
-        fixture.silence();
-        assertThat(fixture.hintsSent()).isZero();
-        assertThat(fixture.stores(0, ACK).cell().version()).isEqualTo(first);
-        assertThat(fixture.stores(2, ACK).cell().version()).isEqualTo(first);
-        assertThat(fixture.written).isInstanceOf(WriteOutcome.Written.class);
+        CoordinatorFixture cluster = ofNodes(6).withSiblings().start();
+        cluster.put(SLOPPY);
+
+        Version first = cluster.owner(1).acknowledgesWrite();
+        cluster.firstOwnerLeaves();
+        cluster.silence();
+        assertThat(cluster.hintsSent()).isZero();
+        assertThat(cluster.owner(1).acknowledgesWrite()).isEqualTo(first);
+        assertThat(cluster.owner(3).acknowledgesWrite()).isEqualTo(first);
+        assertThat(cluster.written).isInstanceOf(WriteOutcome.Written.class);
     }
 }
