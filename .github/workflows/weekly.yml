@@ -24,4 +24,28 @@ jobs:
       - run: ./mvnw -B -ntp test -Dtest=FreshSeedsTest -Ddynamo.minutes=60
       - name: Real processes under a new schedule of faults
         if: ${{ !cancelled() }}
-        run: ./mvnw -B -ntp verify -DskipUTs -DskipChecks -Dit.test=ChaosIT "-Ddynamo.chaos.seed=$GITHUB_RUN_NUMBER"
+        run: ./mvnw -B -ntp verify -DskipUTs -Dit.test=ChaosIT "-Ddynamo.chaos.seed=$GITHUB_RUN_NUMBER"
+  soak:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -B -ntp verify -DskipUTs -Dgroups=soak -DexcludedGroups=none -DtestTimeout=2h
+  distributions:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends fakeroot
+      # Only root can install the Debian package.
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/test-dist

@@ -10,7 +10,9 @@ import java.nio.file.Path;
  * Adds the libraries below {@code static/vendor}, which Maven does not know, to the bill of
  * materials. Its argument is the bill that the CycloneDX plugin has written.
  */
-void main(String[] arguments) {
+class BillOfMaterials {
+
+static void main(String... arguments) {
     Path file = Path.of(arguments[0]);
     if (!Files.exists(file)) {
         return; // the plugin writes none if Maven is offline
@@ -37,4 +39,5 @@ void main(String[] arguments) {
         }
     }
     json.writerWithDefaultPrettyPrinter().writeValue(file, bill);
+}
 }

@@ -18,16 +18,18 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-static final Path CLASSES = Path.of("target/browser/classes");
-static final Path PROGRAM = Path.of("target/browser/program");
-static final String LIBRARIES = System.getProperty("java.class.path");
-
 /**
- * Compiles the store and the simulator for browsers, into each folder that an argument names.
+ * Compiles the store and the simulator for browsers.
  * TeaVM's Maven plugin is not used, because its 20 MB of libraries would have to be dependencies of
  * the project, which spring-boot:run would fetch too.
  */
-void main(String[] folders) throws IOException, BuildException {
+class BrowserProgram {
+
+private static final Path CLASSES = Path.of("target/browser/classes");
+private static final Path PROGRAM = Path.of("target/browser/program");
+private static final String LIBRARIES = System.getProperty("java.class.path");
+
+static void compileInto(Path... folders) throws IOException, BuildException {
     FileSystemUtils.deleteRecursively(CLASSES.getParent());
     compileToClasses();
     compileToWebAssembly();
@@ -35,13 +37,13 @@ void main(String[] folders) throws IOException, BuildException {
             WasmGCTarget.class.getResourceAsStream("wasm-gc-module-runtime.min.js")) {
         Files.copy(runtime, PROGRAM.resolve("runtime.js"));
     }
-    for (String folder : folders) {
-        FileSystemUtils.copyRecursively(PROGRAM, Path.of(folder));
+    for (Path folder : folders) {
+        FileSystemUtils.copyRecursively(PROGRAM, folder);
     }
 }
 
 /** A class in src/browser takes the place of the product's class with the same name. */
-void compileToClasses() throws IOException {
+private static void compileToClasses() throws IOException {
     String sources = "src/browser/java" + File.pathSeparator + "src/main/java";
     List<String> arguments =
             new ArrayList<>(
@@ -68,7 +70,7 @@ void compileToClasses() throws IOException {
     }
 }
 
-void compileToWebAssembly() throws BuildException {
+private static void compileToWebAssembly() throws BuildException {
     List<String> classPath = new ArrayList<>(List.of(CLASSES.toString(), "src/browser/resources"));
     Stream.of(LIBRARIES.split(File.pathSeparator))
             .filter(entry -> entry.endsWith(".jar"))
@@ -89,4 +91,5 @@ void compileToWebAssembly() throws BuildException {
     if (!result.getProblems().getSevereProblems().isEmpty()) {
         System.exit(1);
     }
+}
 }

@@ -26,7 +26,7 @@ class Format {
         if (!wrong.isEmpty()) {
             wrong.forEach(file -> System.err.println("Not formatted: " + file));
             System.err.println(
-                    "To format them, run: ./mvnw validate exec:exec@format -Dformat=write");
+                    "To format them, run: ./mvnw -Pchecks validate -Dformat=write");
             System.exit(1);
         }
     }

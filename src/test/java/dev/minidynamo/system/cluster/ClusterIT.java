@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Three real processes that serve keys, while they are killed. */
 class ClusterIT {
 
-    private static final int KEYS = Integer.getInteger("thorough.keys", 2_000);
+    private static final int KEYS = Boolean.getBoolean("thorough") ? 10_000 : 2_000;
     private static final int CONNECTIONS = 16;
     private static final int MEBIBYTE = 1 << 20;
 

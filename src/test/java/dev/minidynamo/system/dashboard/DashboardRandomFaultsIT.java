@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 class DashboardRandomFaultsIT {
 
     /** The default has every kind of fault among its first ones, which keeps the runs short. */
-    private static final long SEED = Long.getLong("seed", Long.getLong("thorough.faults.seed", 9));
+    private static final long SEED = Long.getLong("seed", Boolean.getBoolean("thorough") ? 1 : 9);
 
     private static final int FAULTS = 8;
     private static final List<String> KEYS = List.of("lunch", "tea", "fruit", "cart/ann");

@@ -32,7 +32,7 @@ class DemoIT {
 
     /** The requests that the traffic makes, four a second, while a speaker explains a split. */
     private static final int REQUESTS_WHILE_SPEAKING =
-            Integer.getInteger("thorough.demo.requests", 20);
+            Boolean.getBoolean("thorough") ? 300 : 20;
 
     private static final List<String> OWNERS_OF_LUNCH = List.of("n1", "n2", "n4");
     private static final List<String> OWNERS_OF_CART = List.of("n2", "n3", "n4");

@@ -2,6 +2,7 @@ package dev.minidynamo.system.support;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.TreeSet;
 final class ClusterLauncher {
 
     /** The Java option that starts JaCoCo, in the profile {@code coverage}. */
-    private static final String COVERAGE_AGENT = System.getProperty("coverageAgent", "");
+    private static final String COVERAGE_AGENT = ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-javaagent:") && option.contains("jacoco")).map(option -> '"' + option + '"').findFirst().orElse("");
 
     private final ClusterPlan plan;
     private final Path folder;

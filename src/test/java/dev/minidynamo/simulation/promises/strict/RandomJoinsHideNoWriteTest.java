@@ -48,7 +48,7 @@ import java.util.stream.IntStream;
 @Tag("slow")
 class RandomJoinsHideNoWriteTest {
 
-    private static final int JOINS = Math.min(200, Integer.getInteger("thorough.seeds", 30));
+    private static final int JOINS = Boolean.getBoolean("thorough") ? 200 : 30;
     private static final int NEWCOMER = N4;
 
     /** How long clients write and read after the first node has the new ring. */
