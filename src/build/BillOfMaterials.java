@@ -12,32 +12,32 @@ import java.nio.file.Path;
  */
 class BillOfMaterials {
 
-static void main(String... arguments) {
-    Path file = Path.of(arguments[0]);
-    if (!Files.exists(file)) {
-        return; // the plugin writes none if Maven is offline
-    }
-    JsonMapper json = JsonMapper.shared();
-    JsonNode bill = json.readTree(file);
-    JsonNode program = bill.at("/metadata/component/bom-ref");
-    ArrayNode dependencies = bill.withArrayProperty("dependencies");
-    ArrayNode ofProgram =
-            dependencies
-                    .valueStream()
-                    .filter(entry -> entry.path("ref").equals(program))
-                    .findFirst()
-                    .orElseThrow()
-                    .withArrayProperty("dependsOn");
-    for (JsonNode library : json.readTree(Path.of("src/build/vendored-libraries.json"))) {
-        JsonNode reference = library.required("purl");
-        // An offline build finds the bill of the previous build, which already has the library.
-        if (ofProgram.valueStream().noneMatch(reference::equals)) {
-            bill.withArrayProperty("components")
-                    .add(((ObjectNode) library).set("bom-ref", reference));
-            dependencies.addObject().set("ref", reference);
-            ofProgram.add(reference);
+    static void main(String... arguments) {
+        Path file = Path.of(arguments[0]);
+        if (!Files.exists(file)) {
+            return; // the plugin writes none if Maven is offline
         }
+        JsonMapper json = JsonMapper.shared();
+        JsonNode bill = json.readTree(file);
+        JsonNode program = bill.at("/metadata/component/bom-ref");
+        ArrayNode dependencies = bill.withArrayProperty("dependencies");
+        ArrayNode ofProgram =
+                dependencies
+                        .valueStream()
+                        .filter(entry -> entry.path("ref").equals(program))
+                        .findFirst()
+                        .orElseThrow()
+                        .withArrayProperty("dependsOn");
+        for (JsonNode library : json.readTree(Path.of("src/build/vendored-libraries.json"))) {
+            JsonNode reference = library.required("purl");
+            // An offline build finds the bill of the previous build, which already has the library.
+            if (ofProgram.valueStream().noneMatch(reference::equals)) {
+                bill.withArrayProperty("components")
+                        .add(((ObjectNode) library).set("bom-ref", reference));
+                dependencies.addObject().set("ref", reference);
+                ofProgram.add(reference);
+            }
+        }
+        json.writerWithDefaultPrettyPrinter().writeValue(file, bill);
     }
-    json.writerWithDefaultPrettyPrinter().writeValue(file, bill);
-}
 }

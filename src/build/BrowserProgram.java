@@ -19,77 +19,84 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * Compiles the store and the simulator for browsers.
- * TeaVM's Maven plugin is not used, because its 20 MB of libraries would have to be dependencies of
- * the project, which spring-boot:run would fetch too.
+ * Compiles the store and the simulator for browsers. TeaVM's Maven plugin is not used, because its
+ * 20 MB of libraries would have to be dependencies of the project, which spring-boot:run would
+ * fetch too.
  */
 class BrowserProgram {
 
-private static final Path CLASSES = Path.of("target/browser/classes");
-private static final Path PROGRAM = Path.of("target/browser/program");
-private static final String LIBRARIES = System.getProperty("java.class.path");
+    private static final Path CLASSES = Path.of("target/browser/classes");
+    private static final Path PROGRAM = Path.of("target/browser/program");
+    private static final String LIBRARIES = System.getProperty("java.class.path");
 
-static void compileInto(Path... folders) throws IOException, BuildException {
-    FileSystemUtils.deleteRecursively(CLASSES.getParent());
-    compileToClasses();
-    compileToWebAssembly();
-    try (InputStream runtime =
-            WasmGCTarget.class.getResourceAsStream("wasm-gc-module-runtime.min.js")) {
-        Files.copy(runtime, PROGRAM.resolve("runtime.js"));
+    static void compileInto(Path... folders) throws IOException, BuildException {
+        FileSystemUtils.deleteRecursively(CLASSES.getParent());
+        compileToClasses();
+        compileToWebAssembly();
+        try (InputStream runtime =
+                WasmGCTarget.class.getResourceAsStream("wasm-gc-module-runtime.min.js")) {
+            Files.copy(runtime, PROGRAM.resolve("runtime.js"));
+        }
+        for (Path folder : folders) {
+            FileSystemUtils.copyRecursively(PROGRAM, folder);
+        }
     }
-    for (Path folder : folders) {
-        FileSystemUtils.copyRecursively(PROGRAM, folder);
-    }
-}
 
-/** A class in src/browser takes the place of the product's class with the same name. */
-private static void compileToClasses() throws IOException {
-    String sources = "src/browser/java" + File.pathSeparator + "src/main/java";
-    List<String> arguments =
-            new ArrayList<>(
-                    List.of("-d", CLASSES.toString(), "-cp", LIBRARIES, "-sourcepath", sources));
-    arguments.addAll(
-            List.of(
-                    "--release",
-                    "25",
-                    "-Xprefer:source",
-                    "-proc:none",
-                    "-g",
-                    "-parameters",
-                    "-encoding",
-                    "UTF-8"));
-    try (Stream<Path> files = Files.walk(Path.of("src/browser/java"))) {
-        files.filter(Files::isRegularFile)
-                .map(Path::toString)
-                .filter(file -> file.endsWith(".java"))
-                .forEach(arguments::add);
+    /** A class in src/browser takes the place of the product's class with the same name. */
+    private static void compileToClasses() throws IOException {
+        String sources = "src/browser/java" + File.pathSeparator + "src/main/java";
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-d",
+                                CLASSES.toString(),
+                                "-cp",
+                                LIBRARIES,
+                                "-sourcepath",
+                                sources));
+        arguments.addAll(
+                List.of(
+                        "--release",
+                        "25",
+                        "-Xprefer:source",
+                        "-proc:none",
+                        "-g",
+                        "-parameters",
+                        "-encoding",
+                        "UTF-8"));
+        try (Stream<Path> files = Files.walk(Path.of("src/browser/java"))) {
+            files.filter(Files::isRegularFile)
+                    .map(Path::toString)
+                    .filter(file -> file.endsWith(".java"))
+                    .forEach(arguments::add);
+        }
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        if (javac.run(System.out, System.err, arguments.toArray(String[]::new)) != 0) {
+            System.exit(1);
+        }
     }
-    ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
-    if (javac.run(System.out, System.err, arguments.toArray(String[]::new)) != 0) {
-        System.exit(1);
-    }
-}
 
-private static void compileToWebAssembly() throws BuildException {
-    List<String> classPath = new ArrayList<>(List.of(CLASSES.toString(), "src/browser/resources"));
-    Stream.of(LIBRARIES.split(File.pathSeparator))
-            .filter(entry -> entry.endsWith(".jar"))
-            .forEach(classPath::add);
-    InProcessBuildStrategy build = new InProcessBuildStrategy();
-    build.init();
-    build.setClassPathEntries(classPath);
-    build.setMainClass("dev.minidynamo.browser.BrowserExports");
-    build.setEntryPointName("main");
-    build.setTargetType(TeaVMTargetType.WEBASSEMBLY_GC);
-    build.setTargetDirectory(PROGRAM.toString());
-    build.setTargetFileName("program.wasm");
-    build.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
-    build.setObfuscated(true);
-    BuildResult result = build.build();
-    TeaVMProblemRenderer.describeProblems(
-            result.getCallGraph(), result.getProblems(), new ConsoleTeaVMToolLog(false));
-    if (!result.getProblems().getSevereProblems().isEmpty()) {
-        System.exit(1);
+    private static void compileToWebAssembly() throws BuildException {
+        List<String> classPath =
+                new ArrayList<>(List.of(CLASSES.toString(), "src/browser/resources"));
+        Stream.of(LIBRARIES.split(File.pathSeparator))
+                .filter(entry -> entry.endsWith(".jar"))
+                .forEach(classPath::add);
+        InProcessBuildStrategy build = new InProcessBuildStrategy();
+        build.init();
+        build.setClassPathEntries(classPath);
+        build.setMainClass("dev.minidynamo.browser.BrowserExports");
+        build.setEntryPointName("main");
+        build.setTargetType(TeaVMTargetType.WEBASSEMBLY_GC);
+        build.setTargetDirectory(PROGRAM.toString());
+        build.setTargetFileName("program.wasm");
+        build.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
+        build.setObfuscated(true);
+        BuildResult result = build.build();
+        TeaVMProblemRenderer.describeProblems(
+                result.getCallGraph(), result.getProblems(), new ConsoleTeaVMToolLog(false));
+        if (!result.getProblems().getSevereProblems().isEmpty()) {
+            System.exit(1);
+        }
     }
-}
 }

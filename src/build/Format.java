@@ -25,8 +25,7 @@ class Format {
                 files.parallelStream().filter(file -> !isFormatted(file, write)).toList();
         if (!wrong.isEmpty()) {
             wrong.forEach(file -> System.err.println("Not formatted: " + file));
-            System.err.println(
-                    "To format them, run: ./mvnw -Pchecks validate -Dformat=write");
+            System.err.println("To format them, run: ./mvnw -Pchecks validate -Dformat=write");
             System.exit(1);
         }
     }

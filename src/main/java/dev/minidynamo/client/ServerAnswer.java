@@ -4,6 +4,7 @@ import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ServerHeader;
 import dev.minidynamo.api.ValueFields;
 import dev.minidynamo.api.ValueTextDecoder;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -33,11 +34,6 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** A proxy refuses with a page of HTML. */
     private static final Pattern PAGE_TITLE = Pattern.compile("<title>([^<]+)</title>");
 
-    /**
-     * Only these words distinguish the 400 with which a release before 1.3.0 refuses a condition.
-     */
-    private static final String OLD_REFUSAL_OF_CONDITIONS = "conditional writes are not ";
-
     public ServerAnswer(Server server, NodeClient.Response http) {
         this(server, http, false);
     }
@@ -52,6 +48,14 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     public @Nullable String header(String name) {
         return http.header(name);
+    }
+
+    /** Whether a dashboard has answered. The responses for keys do not show this. */
+    public boolean isOfDashboard() {
+        String kind = header(ServerHeader.NAME);
+        return kind == null
+                ? OldServerGuesses.isDashboard(http)
+                : kind.equals(ServerHeader.DASHBOARD);
     }
 
     /** Returns the body as JSON; a body that is not JSON becomes a string. */
@@ -137,7 +141,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
-        if (status() == 400 && reason().startsWith(OLD_REFUSAL_OF_CONDITIONS)) {
+        if (OldServerGuesses.lacksConditions(http)) {
             return new ClientException(
                     ClientException.Kind.FAILED,
                     server.name()

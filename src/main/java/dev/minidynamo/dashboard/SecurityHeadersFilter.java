@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.ServerHeader;
 import dev.minidynamo.dashboard.bigscreen.BigScreenController;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.config.Settings;
@@ -20,7 +21,8 @@ import java.util.Set;
 
 /**
  * Sets the security headers: browsers load nothing from other hosts and run only the dashboard's
- * own scripts. Also refuses every change if the dashboard is read-only.
+ * own scripts. Also sets the {@link ServerHeader}, and refuses every change if the dashboard is
+ * read-only.
  *
  * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code
  * ControlAccessFilter} checks.
@@ -68,6 +70,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
     protected void doFilterInternal(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
+        response.setHeader(ServerHeader.NAME, ServerHeader.DASHBOARD);
         response.setHeader("Content-Security-Policy", policyFor(request));
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the event stream back

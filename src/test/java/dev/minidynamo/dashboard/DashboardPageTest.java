@@ -118,6 +118,7 @@ class DashboardPageTest extends AbstractDashboardTest {
         assertThat(page).doesNotContainPattern("<(?!a )[^>]*(?:src|href)=\"(?:https?:)?//");
         mvc.perform(get("/"))
                 .andExpect(header().string("Content-Security-Policy", SecurityHeadersFilter.POLICY))
+                .andExpect(header().string("Dynamo-Server", "dashboard"))
                 .andExpect(header().string("X-Content-Type-Options", "nosniff"));
     }
 

@@ -136,21 +136,15 @@ final class CommandClient {
 
     /** Says why this kind of server cannot answer the request; returns null if it can. */
     static @Nullable String wrongServerFor(Call call, ServerAnswer answer) {
-        if (call.forDashboard() && answer.status() == NOT_FOUND && !isOfDashboard(answer)) {
+        if (call.forDashboard() && answer.status() == NOT_FOUND && !answer.isOfDashboard()) {
             return "this is no dashboard; the command needs its address, such as"
                     + " localhost:8080";
         }
-        if (call.forNode() && !answer.ok() && isOfDashboard(answer)) {
+        if (call.forNode() && !answer.ok() && answer.isOfDashboard()) {
             return "this is a dashboard; the command needs the address of a node, such as"
                     + " localhost:9001";
         }
         return null;
-    }
-
-    /** Every version of the dashboard sends this policy for its pages, and no node does. */
-    private static boolean isOfDashboard(ServerAnswer answer) {
-        String policy = answer.header("Content-Security-Policy");
-        return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
     }
 
     ServerAnswer sendTo(String url, Call call) throws IOException {

@@ -2,6 +2,7 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.api.ServerHeader;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
@@ -61,6 +62,9 @@ public final class NodeRequestGate extends RequestGate {
     /** Clients can store HTML pages. These must not run scripts or act with this node's origin. */
     private static final HttpField SANDBOX =
             new PreEncodedHttpField("Content-Security-Policy", "sandbox");
+
+    private static final HttpField SERVER_KIND =
+            new PreEncodedHttpField(ServerHeader.NAME, ServerHeader.NODE);
 
     private final NodeAccessCheck accessCheck;
     private final List<String> origins;
@@ -162,6 +166,8 @@ public final class NodeRequestGate extends RequestGate {
             response.getHeaders().add(waits ? NO_STORE : NO_CACHE).add(NO_SNIFF);
             if (route == NodeRoute.KEYS) {
                 response.getHeaders().add(SANDBOX);
+            } else if (route != NodeRoute.BATCHES) {
+                response.getHeaders().add(SERVER_KIND);
             }
         }
 

@@ -55,6 +55,13 @@ class BrowserAnswersTest extends AbstractOneNodeTest {
     }
 
     @Test
+    void aNodeSaysWhatItIsExceptInResponsesForKeys() throws IOException {
+        assertThat(get("/health").header("Dynamo-Server")).isEqualTo("node");
+        assertThat(get("/control/nodes").header("Dynamo-Server")).isEqualTo("node");
+        assertThat(get("/kv/page").head()).doesNotContain("Dynamo-Server");
+    }
+
+    @Test
     void theAddressOfANodeLeadsToItsApi() throws IOException {
         RawHttp.Answer answer = get("/");
         assertThat(answer.status()).isEqualTo(302);

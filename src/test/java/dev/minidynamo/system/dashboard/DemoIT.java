@@ -31,8 +31,7 @@ import java.util.regex.Pattern;
 class DemoIT {
 
     /** The requests that the traffic makes, four a second, while a speaker explains a split. */
-    private static final int REQUESTS_WHILE_SPEAKING =
-            Boolean.getBoolean("thorough") ? 300 : 20;
+    private static final int REQUESTS_WHILE_SPEAKING = Boolean.getBoolean("thorough") ? 300 : 20;
 
     private static final List<String> OWNERS_OF_LUNCH = List.of("n1", "n2", "n4");
     private static final List<String> OWNERS_OF_CART = List.of("n2", "n3", "n4");

@@ -15,7 +15,12 @@ import java.util.TreeSet;
 final class ClusterLauncher {
 
     /** The Java option that starts JaCoCo, in the profile {@code coverage}. */
-    private static final String COVERAGE_AGENT = ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-javaagent:") && option.contains("jacoco")).map(option -> '"' + option + '"').findFirst().orElse("");
+    private static final String COVERAGE_AGENT =
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(option -> option.startsWith("-javaagent:") && option.contains("jacoco"))
+                    .map(option -> '"' + option + '"')
+                    .findFirst()
+                    .orElse("");
 
     private final ClusterPlan plan;
     private final Path folder;
