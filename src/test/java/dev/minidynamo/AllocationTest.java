@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.BatchCodec;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;

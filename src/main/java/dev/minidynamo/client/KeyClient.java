@@ -4,8 +4,8 @@ import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyPage;
-import dev.minidynamo.store.coordinator.bulk.BatchOperation;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.extensions.batches.BatchOperation;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,13 +7,13 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.TimestampGuard;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 

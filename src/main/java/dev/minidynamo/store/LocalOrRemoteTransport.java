@@ -1,7 +1,7 @@
 package dev.minidynamo.store;
 
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -15,7 +15,7 @@ import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.minidynamo.store;
 
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreOptions;

@@ -1,13 +1,13 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.extensions.conditions.ProposalSweeper;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 

@@ -2,14 +2,14 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.extensions.conditions.MemberSupport;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.MemberAddresses;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;

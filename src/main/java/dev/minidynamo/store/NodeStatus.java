@@ -2,8 +2,8 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreStatus;
 

@@ -21,7 +21,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.extensions.conditions.MemberSupport;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

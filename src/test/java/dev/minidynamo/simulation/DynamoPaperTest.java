@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;

@@ -9,7 +9,7 @@ import dev.minidynamo.server.kv.BulkRequestRunner;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyRequest;
 import dev.minidynamo.server.kv.QueryParameters;
-import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.extensions.batches.BatchOperation;
 
 import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpFields;

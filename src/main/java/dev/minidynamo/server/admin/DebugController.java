@@ -14,7 +14,7 @@ import dev.minidynamo.server.kv.QueryParameters;
 import dev.minidynamo.server.kv.UriKeyParser;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Key;

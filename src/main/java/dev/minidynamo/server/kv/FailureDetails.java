@@ -1,10 +1,10 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.store.coordinator.bulk.BatchListener;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchListener;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 

@@ -3,10 +3,10 @@ package dev.minidynamo.server.kv;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.waiting.WaitingClient;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.extensions.waiting.WaitingClient;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.http.HttpFields;

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.log;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus.Peer;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;

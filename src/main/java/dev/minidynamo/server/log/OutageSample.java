@@ -3,8 +3,8 @@ package dev.minidynamo.server.log;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 
 import org.slf4j.event.Level;
 

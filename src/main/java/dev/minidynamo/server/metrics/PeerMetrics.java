@@ -2,9 +2,9 @@ package dev.minidynamo.server.metrics;
 
 import dev.minidynamo.server.replication.PeerTrafficStats;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.NodeId;
 
 import io.micrometer.core.instrument.MeterRegistry;

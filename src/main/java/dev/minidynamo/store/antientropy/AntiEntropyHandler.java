@@ -1,12 +1,12 @@
 package dev.minidynamo.store.antientropy;
 
-import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.antientropy.merkle.DiskReadPacer;
+import dev.minidynamo.store.antientropy.merkle.MerkleSync;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleWalk;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.DiskReadPacer;
-import dev.minidynamo.store.merkle.MerkleSync;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.MerkleWalk;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;

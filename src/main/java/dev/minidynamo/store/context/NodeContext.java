@@ -1,6 +1,6 @@
 package dev.minidynamo.store.context;
 
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;

@@ -2,10 +2,10 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.ports.LatencyWindow;
 
 import java.util.Arrays;

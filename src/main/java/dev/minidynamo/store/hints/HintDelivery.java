@@ -1,10 +1,10 @@
 package dev.minidynamo.store.hints;
 
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.hints.TargetHintQueue.Disposal;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;

@@ -1,4 +1,7 @@
-/** Hinted handoff: keeps writes that a replica has missed, and delivers them when it returns. */
+/**
+ * Hinted handoff (Dynamo handoff:4.6): keeps writes that a replica has missed, and delivers them
+ * when it returns.
+ */
 @NullMarked
 package dev.minidynamo.store.hints;
 

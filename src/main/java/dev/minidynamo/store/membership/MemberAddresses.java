@@ -1,9 +1,9 @@
 package dev.minidynamo.store.membership;
 
-import dev.minidynamo.store.catchup.PeerRoutes;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.catchup.PeerRoutes;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;

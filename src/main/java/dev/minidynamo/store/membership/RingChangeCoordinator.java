@@ -1,8 +1,8 @@
 package dev.minidynamo.store.membership;
 
-import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;

@@ -7,8 +7,8 @@ import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.storage.state.EarlierRingsFile;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
 import dev.minidynamo.store.storage.state.RingFile;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 /** The ring in this node's data folder. A node uses an agreed ring only after it has saved it. */
 public final class SavedRing {

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.membership;
 
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.membership;
 
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;

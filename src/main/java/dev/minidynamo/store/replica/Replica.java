@@ -12,7 +12,7 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.storage.index.IndexEntry;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.version.LastWriteWinsRule;
 import dev.minidynamo.store.version.VersionSource;

@@ -6,9 +6,9 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.offline.OfflineFolderReader;
 import dev.minidynamo.store.storage.records.CellRecord;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.StandaloneSegment;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.io.IOException;
 import java.util.List;

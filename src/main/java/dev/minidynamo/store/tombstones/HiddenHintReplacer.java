@@ -1,7 +1,7 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.antientropy.merkle.BackgroundRequests;
 import dev.minidynamo.store.hints.TargetHints;
-import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

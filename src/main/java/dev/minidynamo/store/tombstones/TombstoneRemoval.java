@@ -1,16 +1,16 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.antientropy.merkle.BackgroundRequests;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.BackgroundRequests;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
 import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.util.ArrayList;
 import java.util.List;

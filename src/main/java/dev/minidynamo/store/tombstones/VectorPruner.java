@@ -1,9 +1,9 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.antientropy.merkle.BackgroundRequests;
+import dev.minidynamo.store.antientropy.merkle.KeyCopySearch;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.BackgroundRequests;
-import dev.minidynamo.store.merkle.KeyCopySearch;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

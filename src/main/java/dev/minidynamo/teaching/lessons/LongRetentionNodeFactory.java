@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 

@@ -2,12 +2,12 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.bulk.BatchListener;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchListener;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;

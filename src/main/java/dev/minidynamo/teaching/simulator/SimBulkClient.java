@@ -2,13 +2,13 @@ package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.bulk.BatchLine;
-import dev.minidynamo.store.coordinator.bulk.BatchListener;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchLine;
+import dev.minidynamo.store.extensions.batches.BatchListener;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;

@@ -1,10 +1,10 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.waiting.ReadState;
-import dev.minidynamo.store.coordinator.waiting.WaitingClient;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.extensions.waiting.ReadState;
+import dev.minidynamo.store.extensions.waiting.WaitingClient;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;

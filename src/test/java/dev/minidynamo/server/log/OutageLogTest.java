@@ -3,8 +3,8 @@ package dev.minidynamo.server.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.server.log.OutageSample.Counter;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus.Peer;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;

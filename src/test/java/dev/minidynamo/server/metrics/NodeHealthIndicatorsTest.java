@@ -2,8 +2,8 @@ package dev.minidynamo.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 

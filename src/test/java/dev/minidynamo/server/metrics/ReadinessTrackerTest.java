@@ -3,8 +3,8 @@ package dev.minidynamo.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.NodeStatus;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,6 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.bulk.BatchListener;
-import dev.minidynamo.store.coordinator.bulk.BatchOperation;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
@@ -11,6 +9,8 @@ import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchListener;
+import dev.minidynamo.store.extensions.batches.BatchOperation;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.catchup.FolderHistoryCheck;
+import dev.minidynamo.store.membership.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;

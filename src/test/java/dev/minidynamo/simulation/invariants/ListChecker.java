@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;

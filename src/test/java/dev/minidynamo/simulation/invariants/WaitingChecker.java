@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;

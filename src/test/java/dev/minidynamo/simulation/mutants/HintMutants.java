@@ -10,10 +10,10 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.membership.catchup.CatchUpManager;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;

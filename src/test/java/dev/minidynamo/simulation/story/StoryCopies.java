@@ -5,7 +5,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.id;
 import static dev.minidynamo.simulation.story.StoryTerms.millis;
 
 import dev.minidynamo.store.NodeTools;
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;

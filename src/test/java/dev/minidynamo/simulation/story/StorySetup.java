@@ -2,9 +2,9 @@ package dev.minidynamo.simulation.story;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.StoreOptions;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.store.NodeProblem;
-import dev.minidynamo.store.storage.state.PurgeHorizon;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;

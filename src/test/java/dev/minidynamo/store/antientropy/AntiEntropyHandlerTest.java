@@ -8,7 +8,7 @@ import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;

@@ -14,9 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 

@@ -3,13 +3,13 @@ package dev.minidynamo.store.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.VoteCount;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -3,8 +3,8 @@ package dev.minidynamo.store.hints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager.Loss;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;

@@ -2,7 +2,7 @@ package dev.minidynamo.store.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;

@@ -9,9 +9,9 @@ import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.coordinator.operation;
 
-import dev.minidynamo.store.coordinator.bulk.BatchOperation;
+import dev.minidynamo.store.extensions.batches.BatchOperation;
 import dev.minidynamo.store.model.Siblings;
 
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.extensions.conditions.MemberSupport;
-import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;

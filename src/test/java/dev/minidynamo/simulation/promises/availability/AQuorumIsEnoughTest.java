@@ -19,8 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 

@@ -9,11 +9,11 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;

@@ -17,9 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 

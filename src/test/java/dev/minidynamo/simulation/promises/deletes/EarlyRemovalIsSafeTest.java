@@ -17,11 +17,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;

@@ -19,8 +19,8 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.membership.catchup.FolderHistoryCheck;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.FolderCopy;
 

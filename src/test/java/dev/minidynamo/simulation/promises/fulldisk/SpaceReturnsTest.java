@@ -16,10 +16,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StorySetup;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 

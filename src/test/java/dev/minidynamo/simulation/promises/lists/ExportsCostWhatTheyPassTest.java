@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryRange;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.IndexedCellLog;

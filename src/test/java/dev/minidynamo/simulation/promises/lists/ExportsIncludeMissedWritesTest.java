@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,9 +14,9 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;

@@ -19,13 +19,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryClient;
-import dev.minidynamo.store.coordinator.bulk.BatchLine;
-import dev.minidynamo.store.coordinator.bulk.BatchListener;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchLine;
+import dev.minidynamo.store.extensions.batches.BatchListener;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.SimBulkClient;
 

@@ -14,12 +14,12 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.hints.HintStatus;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.StoreOptions;

@@ -12,7 +12,7 @@ import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryRange;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
-import dev.minidynamo.store.coordinator.waiting.ReadState;
+import dev.minidynamo.store.extensions.waiting.ReadState;
 import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Tag;

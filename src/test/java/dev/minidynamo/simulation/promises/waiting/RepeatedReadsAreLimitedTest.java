@@ -9,10 +9,10 @@ import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.story.Story;
-import dev.minidynamo.store.coordinator.waiting.ReadState;
-import dev.minidynamo.store.coordinator.waiting.WaitReader;
-import dev.minidynamo.store.coordinator.waiting.WaitSubject;
-import dev.minidynamo.store.coordinator.waiting.WaitingClient;
+import dev.minidynamo.store.extensions.waiting.ReadState;
+import dev.minidynamo.store.extensions.waiting.WaitReader;
+import dev.minidynamo.store.extensions.waiting.WaitSubject;
+import dev.minidynamo.store.extensions.waiting.WaitingClient;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.protocol.Request;
 

@@ -16,7 +16,7 @@ import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryRange;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.waiting.ReadState;
+import dev.minidynamo.store.extensions.waiting.ReadState;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Tag;

@@ -16,10 +16,10 @@ import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.simulation.story.StoryRange;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
-import dev.minidynamo.store.coordinator.bulk.ListOutcome;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.waiting.ReadState;
-import dev.minidynamo.store.coordinator.waiting.WaitingReads;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
+import dev.minidynamo.store.extensions.waiting.ReadState;
+import dev.minidynamo.store.extensions.waiting.WaitingReads;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 
