@@ -10,7 +10,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.Extensions;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.catchup.CatchUpManager;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
@@ -122,10 +122,10 @@ class StoreConfiguration {
                         timestampGuard));
     }
 
-    /** Adds compare-and-set, which the paper does not have. */
+    /** Adds conditional writes, lists, batches and long polling, which the paper does not have. */
     @Bean
-    ConditionalWriteCoordinator conditionalWriteCoordinator(Node node) {
-        return node.conditions();
+    Extensions extensions(Node node) {
+        return node.extensions();
     }
 
     // ---- what the five parts share

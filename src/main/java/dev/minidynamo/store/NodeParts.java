@@ -2,7 +2,7 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
+import dev.minidynamo.store.extensions.Extensions;
 import dev.minidynamo.store.extensions.conditions.ProposalSweeper;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
@@ -24,7 +24,7 @@ record NodeParts(
         QuorumCoordinator coordinator,
         TimestampGuard timestampGuard,
         TombstoneReaper reaper,
-        ConditionalWriteCoordinator conditions,
+        Extensions extensions,
         ProposalSweeper sweeper,
         RingGossip gossip,
         RingChangeCoordinator ringChanges) {}

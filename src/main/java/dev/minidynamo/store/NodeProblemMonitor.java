@@ -69,7 +69,7 @@ public final class NodeProblemMonitor {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = parts.store();
-        this.memberSupport = parts.conditions().memberSupport();
+        this.memberSupport = parts.extensions().conditions().memberSupport();
         this.catchUp = parts.catchUp();
         this.antiEntropy = parts.antiEntropy();
         this.failureDetector = nodeContext.failureDetector();

@@ -19,8 +19,12 @@ import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.extensions.Extensions;
+import dev.minidynamo.store.extensions.batches.BatchCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
 import dev.minidynamo.store.extensions.conditions.MemberSupport;
+import dev.minidynamo.store.extensions.lists.ListCoordinator;
+import dev.minidynamo.store.extensions.waiting.WaitingReads;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -96,6 +100,7 @@ public final class TestNode implements AutoCloseable {
     public final EventLoop loop;
     public final HttpTransport transport;
     final QuorumCoordinator coordinator;
+    private final WaitingReads waiting;
     public final Ring ring;
     public final ClusterConfig config;
     public final NodeId self;
@@ -191,9 +196,8 @@ public final class TestNode implements AutoCloseable {
         NodeContext node =
                 new NodeContext(self, ring, clock, loop, this::send, failureDetector(clock));
         VersionSource versions = new ExactVersionSource(self, clock, hlc);
-        coordinator =
-                new QuorumCoordinator(
-                        node, versions, new SplittableRandom(), CoordinatorOptions.of(64 << 20));
+        CoordinatorOptions limits = CoordinatorOptions.of(64 << 20);
+        coordinator = new QuorumCoordinator(node, versions, new SplittableRandom(), limits);
         ConditionalWriteCoordinator conditions =
                 new ConditionalWriteCoordinator(
                         node,
@@ -201,6 +205,12 @@ public final class TestNode implements AutoCloseable {
                         versions,
                         new MemberSupport(self, ring, config.ids(), _ -> {}),
                         new SplittableRandom());
+        BatchCoordinator batches = new BatchCoordinator(node, coordinator, limits);
+        ListCoordinator lists = new ListCoordinator(node, coordinator, versions, batches.window());
+        waiting =
+                new WaitingReads(
+                        node, coordinator, lists, versions::nowMillis, limits.maxLargeReadBytes());
+        Extensions extensions = new Extensions(conditions, lists, batches, waiting);
         String address = config.member(self).address();
         context =
                 new SpringApplicationBuilder(Application.class)
@@ -213,7 +223,7 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean("loop", EventLoop.class, () -> loop);
                             c.registerBean(Clock.class, () -> clock);
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);
-                            c.registerBean(ConditionalWriteCoordinator.class, () -> conditions);
+                            c.registerBean(Extensions.class, () -> extensions);
                             c.registerBean(
                                     LocalNodeRingView.class,
                                     () ->
@@ -245,13 +255,12 @@ public final class TestNode implements AutoCloseable {
 
     /** Returns the number of clients that wait for a change. */
     public int waitingClients() {
-        return CompletableFuture.supplyAsync(() -> coordinator.status().waiting(), loop::execute)
-                .join();
+        return CompletableFuture.supplyAsync(waiting::clients, loop::execute).join();
     }
 
     /** Tells the coordinator of a write, as a real store does. */
     public void signal(String key) {
-        loop.execute(() -> coordinator.waiting().onChange(Key.utf8(key)));
+        loop.execute(() -> waiting.onChange(Key.utf8(key)));
     }
 
     /** Lets the node believe that so much more time has passed. */

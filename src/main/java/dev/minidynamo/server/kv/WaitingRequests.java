@@ -2,11 +2,11 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.extensions.waiting.WaitingClient;
+import dev.minidynamo.store.extensions.waiting.WaitingReads;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -30,7 +30,7 @@ final class WaitingRequests {
     /** The clients of one read have the same tag, and differ at most in the types they accept. */
     private static final int MAX_RECENT_ANSWERS = 4;
 
-    private final QuorumCoordinator coordinator;
+    private final WaitingReads waiting;
     private final Scheduler loop;
     private final KeyResponses responses;
     private final int maxWaiting;
@@ -43,9 +43,8 @@ final class WaitingRequests {
     /** The outcome that {@link #recentAnswers} belong to. */
     private @Nullable Object recentOutcome;
 
-    WaitingRequests(
-            QuorumCoordinator coordinator, Scheduler loop, KeyResponses responses, int maxWaiting) {
-        this.coordinator = coordinator;
+    WaitingRequests(WaitingReads waiting, Scheduler loop, KeyResponses responses, int maxWaiting) {
+        this.waiting = waiting;
         this.loop = loop;
         this.responses = responses;
         this.maxWaiting = maxWaiting;
@@ -58,7 +57,7 @@ final class WaitingRequests {
                 request.headers(),
                 request.options(),
                 outcome -> responses.isKnownByDate(request, outcome),
-                client -> coordinator.awaitKey(request.key(), request.options(), client),
+                client -> waiting.awaitKey(request.key(), request.options(), client),
                 outcome -> responses.read(request, outcome, /* micros= */ 0));
     }
 
@@ -69,7 +68,7 @@ final class WaitingRequests {
                 request.options(),
                 /* knownByDate= */ _ -> false, // a page has no date
                 client ->
-                        coordinator.awaitList(
+                        waiting.awaitList(
                                 request.page(), request.withValues(), request.options(), client),
                 outcome -> responses.page(request, outcome));
     }

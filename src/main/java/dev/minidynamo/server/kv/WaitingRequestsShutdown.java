@@ -1,7 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ShutdownDrain;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.extensions.Extensions;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.springframework.context.SmartLifecycle;
@@ -14,12 +14,12 @@ import org.springframework.stereotype.Component;
 @Component
 public final class WaitingRequestsShutdown implements SmartLifecycle {
 
-    private final QuorumCoordinator coordinator;
+    private final Extensions extensions;
     private final Scheduler loop;
     private volatile boolean running;
 
-    WaitingRequestsShutdown(QuorumCoordinator coordinator, Scheduler loop) {
-        this.coordinator = coordinator;
+    WaitingRequestsShutdown(Extensions extensions, Scheduler loop) {
+        this.extensions = extensions;
         this.loop = loop;
     }
 
@@ -31,7 +31,7 @@ public final class WaitingRequestsShutdown implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        loop.execute(coordinator.waiting()::endAll);
+        loop.execute(extensions.waiting()::endAll);
     }
 
     @Override

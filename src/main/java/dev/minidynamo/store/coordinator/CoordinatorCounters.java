@@ -5,11 +5,11 @@ import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
-import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.ports.LatencyWindow;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 
 /** The counters for {@link CoordinatorStatus}. They are used only on the event loop. */
@@ -21,6 +21,7 @@ public final class CoordinatorCounters {
             Arrays.stream(QuorumMode.values()).map(_ -> new OfMode()).toList();
     long repairs;
     long repairsSkipped;
+    private IntSupplier waitingClients = () -> 0;
 
     private CoordinatorStatus.ConditionalWrites conditionalWrites =
             CoordinatorStatus.ConditionalWrites.NONE;
@@ -95,16 +96,21 @@ public final class CoordinatorCounters {
         }
     }
 
-    void countList(QuorumMode mode, ListOutcome outcome) {
+    public void countList(QuorumMode mode, boolean listed) {
         OfMode counts = modes.get(mode.ordinal());
-        if (outcome instanceof ListOutcome.Page) {
+        if (listed) {
             counts.listed++;
         } else {
             counts.listsUnavailable++;
         }
     }
 
-    CoordinatorStatus status(long inFlightBytes, int waiting) {
+    /** Sets the source of the number of clients that wait for a change. */
+    public void watchWaitingClients(IntSupplier clients) {
+        waitingClients = clients;
+    }
+
+    CoordinatorStatus status(long inFlightBytes) {
         List<ModeStatus> statuses =
                 Arrays.stream(QuorumMode.values())
                         .map(m -> modes.get(m.ordinal()).status(m))
@@ -118,7 +124,7 @@ public final class CoordinatorCounters {
                 repairs,
                 repairsSkipped,
                 inFlightBytes,
-                waiting,
+                waitingClients.getAsInt(),
                 latency(readLatency),
                 latency(writeLatency),
                 statuses,

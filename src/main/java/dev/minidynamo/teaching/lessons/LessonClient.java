@@ -85,7 +85,8 @@ final class LessonClient {
                 labelOfWrite(value, ", if it has not changed since my read"),
                 answered,
                 (node, onResult) ->
-                        node.conditions()
+                        node.extensions()
+                                .conditions()
                                 .writeIf(
                                         write,
                                         options,

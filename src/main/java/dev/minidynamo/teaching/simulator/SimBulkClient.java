@@ -126,7 +126,7 @@ public final class SimBulkClient {
                     node.coordinator().put(key, value, options, done);
             case BatchLine.Delete(Key key, OperationOptions options) ->
                     node.coordinator().delete(key, options, done);
-            case null, default -> node.coordinator().batch(lines, listener);
+            case null, default -> node.extensions().batches().batch(lines, listener);
         }
     }
 
@@ -169,7 +169,7 @@ public final class SimBulkClient {
                                     list(listing, page.next(), observer);
                                 }
                             };
-                    node.coordinator().list(request, listing.withValues(), options, done);
+                    node.extensions().lists().list(request, listing.withValues(), options, done);
                 });
     }
 

@@ -151,7 +151,8 @@ public final class SimConditionalClient {
                         : new ValueToWrite(
                                 request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
         if (condition != null) {
-            running.conditions()
+            running.extensions()
+                    .conditions()
                     .writeIf(new ConditionalWrite(key, value, condition), options, done);
         } else if (value != null) {
             running.coordinator().put(key, value, options, done);

@@ -89,14 +89,16 @@ public final class SimWaitingClient {
         ClusterConfig config = node.ring().members().config();
         switch (step.read()) {
             case PlanStep.Request get ->
-                    node.coordinator()
+                    node.extensions()
+                            .waiting()
                             .awaitKey(
                                     cluster.keys.get(get.key()),
                                     SimBulkClient.options(get.quorum(config), get.strict()),
                                     this.<ReadOutcome>client(
                                             waitMillis, ReadState::of, observer::answered));
             case PlanStep.Listing listing ->
-                    node.coordinator()
+                    node.extensions()
+                            .waiting()
                             .awaitList(
                                     SimBulkClient.firstPage(listing),
                                     listing.withValues(),

@@ -62,7 +62,7 @@ public final class StarvationChecker {
                 () -> "only " + written + " contending writes have ended");
         for (SimNode node : writers) {
             InvariantViolation.check(
-                    node.node().conditions().busyKeys() == 0,
+                    node.node().extensions().conditions().busyKeys() == 0,
                     "I11",
                     () -> node.id + " keeps the queue of an idle key");
         }
@@ -111,6 +111,7 @@ public final class StarvationChecker {
                 node.process(),
                 () ->
                         node.node()
+                                .extensions()
                                 .conditions()
                                 .writeIf(
                                         write,

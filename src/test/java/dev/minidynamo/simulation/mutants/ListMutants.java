@@ -1,18 +1,23 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.BatchCoordinator;
 import dev.minidynamo.store.extensions.batches.BatchLine;
 import dev.minidynamo.store.extensions.batches.BatchListener;
+import dev.minidynamo.store.extensions.batches.OperationWindow;
+import dev.minidynamo.store.extensions.lists.ListCoordinator;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -44,10 +49,7 @@ final class ListMutants {
         add(all, "a node leaves out the start of a range", ranges(ListMutants::withoutStart));
         add(all, "a node lists the end of a range", ranges(ListMutants::withEnd));
         add(all, "a node lists its tombstones", MutantSeams.replica(ListMutants::listTombstones));
-        add(
-                all,
-                "a list takes the first answer for a quorum",
-                MutantSeams.coordinatedBy(ListingWithoutQuorum::new));
+        add(all, "a list takes the first answer for a quorum", listingWith(ListMutants::oneAnswer));
         add(
                 all,
                 "one copy decides about a key on which the owners of a list differ",
@@ -63,11 +65,8 @@ final class ListMutants {
         add(
                 all,
                 "a complete list is an ordinary one",
-                MutantSeams.coordinatedBy(ListingIncompletely::new));
-        add(
-                all,
-                "a batch runs the lines of a key side by side",
-                MutantSeams.coordinatedBy(RunningAllLinesAtOnce::new));
+                listingWith(options -> options.withComplete(false)));
+        add(all, "a batch runs the lines of a key side by side", RunningAllLinesAtOnce::new);
     }
 
     private static void add(List<Mutant> all, String name, SimNodeFactory nodes) {
@@ -119,13 +118,19 @@ final class ListMutants {
         return (options, environment) ->
                 new SimNodeFactory.Production(options, environment) {
                     @Override
-                    public QuorumCoordinator quorumCoordinator(
-                            NodeContext nodeContext, VersionSource versionSource) {
+                    protected ListCoordinator listCoordinator(
+                            NodeContext nodeContext,
+                            QuorumCoordinator coordinator,
+                            VersionSource versionSource,
+                            OperationWindow window) {
                         Transport aligning =
                                 new AligningTransport(
                                         nodeContext.transport(), nodeContext.ring(), seen);
-                        return super.quorumCoordinator(
-                                nodeContext.withTransport(aligning), versionSource);
+                        return super.listCoordinator(
+                                nodeContext.withTransport(aligning),
+                                coordinator,
+                                versionSource,
+                                window);
                     }
                 };
     }
@@ -218,36 +223,28 @@ final class ListMutants {
         return new OperationOptions(1, QuorumMode.SLOPPY, options.timeoutMillis());
     }
 
-    private static final class ListingWithoutQuorum extends ForwardingCoordinator {
-
-        ListingWithoutQuorum(QuorumCoordinator real, Parts parts) {
-            super(real, parts);
-        }
-
-        @Override
-        public void list(
-                Request.ListKeys page,
-                boolean withValues,
-                OperationOptions options,
-                Consumer<ListOutcome> done) {
-            real.list(page, withValues, oneAnswer(options), done);
-        }
-    }
-
-    private static final class ListingIncompletely extends ForwardingCoordinator {
-
-        ListingIncompletely(QuorumCoordinator real, Parts parts) {
-            super(real, parts);
-        }
-
-        @Override
-        public void list(
-                Request.ListKeys page,
-                boolean withValues,
-                OperationOptions options,
-                Consumer<ListOutcome> done) {
-            real.list(page, withValues, options.withComplete(false), done);
-        }
+    private static SimNodeFactory listingWith(UnaryOperator<OperationOptions> change) {
+        return (options, environment) ->
+                new SimNodeFactory.Production(options, environment) {
+                    @Override
+                    protected ListCoordinator listCoordinator(
+                            NodeContext nodeContext,
+                            QuorumCoordinator coordinator,
+                            VersionSource versionSource,
+                            OperationWindow window) {
+                        return new ListCoordinator(
+                                nodeContext, coordinator, versionSource, window) {
+                            @Override
+                            public void list(
+                                    Request.ListKeys page,
+                                    boolean withValues,
+                                    OperationOptions asked,
+                                    Consumer<ListOutcome> done) {
+                                super.list(page, withValues, change.apply(asked), done);
+                            }
+                        };
+                    }
+                };
     }
 
     private static final class ConfirmingWithoutQuorum extends ForwardingCoordinator {
@@ -263,18 +260,25 @@ final class ListMutants {
         }
     }
 
-    private static final class RunningAllLinesAtOnce extends ForwardingCoordinator {
+    private static final class RunningAllLinesAtOnce extends SimNodeFactory.Production {
 
-        RunningAllLinesAtOnce(QuorumCoordinator real, Parts parts) {
-            super(real, parts);
+        RunningAllLinesAtOnce(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override
-        public void batch(List<BatchLine> lines, BatchListener listener) {
-            Runnable ended = Scheduler.countdown(lines.size(), listener::onEnd);
-            for (int i = 0; i < lines.size(); i++) {
-                real.batch(List.of(lines.get(i)), asLine(i, listener, ended));
-            }
+        protected BatchCoordinator batchCoordinator(
+                NodeContext nodeContext, QuorumCoordinator coordinator) {
+            return new BatchCoordinator(nodeContext, coordinator, options.coordinator()) {
+
+                @Override
+                public void batch(List<BatchLine> lines, BatchListener listener) {
+                    Runnable ended = Scheduler.countdown(lines.size(), listener::onEnd);
+                    for (int i = 0; i < lines.size(); i++) {
+                        super.batch(List.of(lines.get(i)), asLine(i, listener, ended));
+                    }
+                }
+            };
         }
 
         private static BatchListener asLine(int index, BatchListener listener, Runnable ended) {

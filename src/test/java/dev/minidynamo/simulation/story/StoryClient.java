@@ -3,7 +3,7 @@ package dev.minidynamo.simulation.story;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
 
 import dev.minidynamo.simulation.invariants.StoryMonitor;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
@@ -47,11 +47,12 @@ public final class StoryClient {
     public void put(
             Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         send(node ->
-                node.put(
-                        key,
-                        value,
-                        options,
-                        monitor.beginWrite(machine, key, value, options, 0).andThen(done)));
+                node.coordinator()
+                        .put(
+                                key,
+                                value,
+                                options,
+                                monitor.beginWrite(machine, key, value, options, 0).andThen(done)));
     }
 
     public PendingAnswer<WriteOutcome> delete(Key key, OperationOptions options) {
@@ -60,10 +61,11 @@ public final class StoryClient {
 
     public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
         send(node ->
-                node.delete(
-                        key,
-                        options,
-                        monitor.beginWrite(machine, key, null, options, 0).andThen(done)));
+                node.coordinator()
+                        .delete(
+                                key,
+                                options,
+                                monitor.beginWrite(machine, key, null, options, 0).andThen(done)));
     }
 
     /** Sends a conditional put or, without a value, a conditional delete. */
@@ -78,8 +80,8 @@ public final class StoryClient {
             WriteCondition condition,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
-        send(_ ->
-                machine.node()
+        send(node ->
+                node.extensions()
                         .conditions()
                         .writeIf(
                                 new ConditionalWrite(key, value, condition),
@@ -94,7 +96,11 @@ public final class StoryClient {
 
     public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         send(node ->
-                node.get(key, options, monitor.beginRead(machine, key, options, 0).andThen(done)));
+                node.coordinator()
+                        .get(
+                                key,
+                                options,
+                                monitor.beginRead(machine, key, options, 0).andThen(done)));
     }
 
     /** Lists the first keys, without their values. */
@@ -125,11 +131,15 @@ public final class StoryClient {
         Request.ListKeys page = range.page(limit).following(after);
         PendingAnswer<ListOutcome> answer = new PendingAnswer<>();
         send(node ->
-                node.list(
-                        page,
-                        withValues,
-                        options,
-                        monitor.lists().beginPage(listing, after, options).andThen(answer)));
+                node.extensions()
+                        .lists()
+                        .list(
+                                page,
+                                withValues,
+                                options,
+                                monitor.lists()
+                                        .beginPage(listing, after, options)
+                                        .andThen(answer)));
         return answer;
     }
 
@@ -138,18 +148,20 @@ public final class StoryClient {
             Key key, String tag, long waitMillis, OperationOptions options) {
         return pending(done ->
                 send(node ->
-                        node.awaitKey(
-                                key,
-                                options,
-                                new WaitingClient<>(
-                                        waitMillis,
-                                        (found, _) -> Objects.equals(found, tag),
-                                        monitor.beginRead(
-                                                        machine,
-                                                        key,
-                                                        options,
-                                                        waitMillis + seconds(2))
-                                                .andThen(done)))));
+                        node.extensions()
+                                .waiting()
+                                .awaitKey(
+                                        key,
+                                        options,
+                                        new WaitingClient<>(
+                                                waitMillis,
+                                                (found, _) -> Objects.equals(found, tag),
+                                                monitor.beginRead(
+                                                                machine,
+                                                                key,
+                                                                options,
+                                                                waitMillis + seconds(2))
+                                                        .andThen(done)))));
     }
 
     /** Waits while the first hundred keys of a range have this tag. */
@@ -157,20 +169,24 @@ public final class StoryClient {
             StoryRange range, String tag, long waitMillis, OperationOptions options) {
         return pending(done ->
                 send(node ->
-                        node.awaitList(
-                                range.page(100),
-                                /* withValues= */ true,
-                                options,
-                                new WaitingClient<>(
-                                        waitMillis, (found, _) -> tag.equals(found), done))));
+                        node.extensions()
+                                .waiting()
+                                .awaitList(
+                                        range.page(100),
+                                        /* withValues= */ true,
+                                        options,
+                                        new WaitingClient<>(
+                                                waitMillis,
+                                                (found, _) -> tag.equals(found),
+                                                done))));
     }
 
     public void batch(List<BatchLine> lines, BatchListener listener) {
-        send(node -> node.batch(lines, new CheckedBatch(lines, listener)));
+        send(node -> node.extensions().batches().batch(lines, new CheckedBatch(lines, listener)));
     }
 
-    private void send(Consumer<QuorumCoordinator> request) {
-        story.runAt(machine.index, node -> request.accept(node.coordinator()));
+    private void send(Consumer<Node> request) {
+        story.runAt(machine.index, request);
     }
 
     private static <T> PendingAnswer<T> pending(Consumer<Consumer<T>> request) {

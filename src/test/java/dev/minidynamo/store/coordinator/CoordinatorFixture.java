@@ -8,6 +8,8 @@ import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.extensions.batches.OperationWindow;
+import dev.minidynamo.store.extensions.lists.ListCoordinator;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
@@ -52,6 +54,7 @@ public final class CoordinatorFixture implements Transport {
     private long nanos;
     private final Ring ring;
     public final QuorumCoordinator coordinator;
+    private final ListCoordinator lists;
 
     /** Whether the coordinator has yet to store a bound for its timestamps. */
     boolean diskHangs;
@@ -72,18 +75,16 @@ public final class CoordinatorFixture implements Transport {
         ring = new Ring(config);
         order.addAll(order(ring));
         Clock clock = clock();
+        NodeContext node =
+                new NodeContext(
+                        order.getLast(), ring, clock, scheduler(), this, failureDetector(clock));
+        VersionSource versions = versionSource(new ExactVersionSource(order.getLast(), clock));
         coordinator =
                 new QuorumCoordinator(
-                        new NodeContext(
-                                order.getLast(),
-                                ring,
-                                clock,
-                                scheduler(),
-                                this,
-                                failureDetector(clock)),
-                        versionSource(new ExactVersionSource(order.getLast(), clock)),
-                        new SplittableRandom(1),
-                        CoordinatorOptions.of(64 << 20));
+                        node, versions, new SplittableRandom(1), CoordinatorOptions.of(64 << 20));
+        lists =
+                new ListCoordinator(
+                        node, coordinator, versions, new OperationWindow(scheduler(), 4 << 20));
     }
 
     private static List<NodeId> order(Ring ring) {
@@ -240,7 +241,7 @@ public final class CoordinatorFixture implements Transport {
 
     public void list(Request.ListKeys request) {
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        coordinator.list(request, options, o -> listed = o);
+        lists.list(request, /* withValues= */ false, options, o -> listed = o);
     }
 
     // ---- what the nodes do

@@ -84,14 +84,16 @@ class TwoMachinesUnderOneNameTest {
 
                     @Override
                     public void writeIf(ConditionalWrite write, Consumer<WriteOutcome> done) {
-                        machine.run(node -> node.conditions().writeIf(write, w(2, STRICT), done));
+                        machine.run(node ->
+                                node.extensions().conditions().writeIf(write, w(2, STRICT), done));
                     }
                 });
     }
 
     private static WriteOutcome create(Machine machine, Key key) {
         ConditionalWrite write = new ConditionalWrite(key, text("Ann"), WriteCondition.ABSENT);
-        return machine.ask((node, done) -> node.conditions().writeIf(write, w(2, STRICT), done));
+        return machine.ask(
+                (node, done) -> node.extensions().conditions().writeIf(write, w(2, STRICT), done));
     }
 
     /**
@@ -174,6 +176,7 @@ class TwoMachinesUnderOneNameTest {
                         story.happens(
                                 () ->
                                         n1.node()
+                                                .extensions()
                                                 .conditions()
                                                 .memberSupport()
                                                 .isOlder(oldN2.member.id()),

@@ -37,6 +37,7 @@ class ConditionalWriteReplayTest {
                         : new ValueToWrite(name.getBytes(StandardCharsets.UTF_8), "text/plain", 0);
         nodes.node(node)
                 .node()
+                .extensions()
                 .conditions()
                 .writeIf(
                         new ConditionalWrite(SEAT, value, condition),

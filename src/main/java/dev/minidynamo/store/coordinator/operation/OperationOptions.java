@@ -1,6 +1,5 @@
 package dev.minidynamo.store.coordinator.operation;
 
-import dev.minidynamo.store.extensions.batches.BatchOperation;
 import dev.minidynamo.store.model.Siblings;
 
 import org.jspecify.annotations.Nullable;
@@ -14,12 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param repairs whether a read repairs the replicas that are behind. A strict read always does
  * @param deadlineMillis the latest time, in milliseconds since 1970, that the version of a write
  *     may have (P2), and at which a line of a batch may start
- * @param tentative whether the request gives up as soon as memory is short for what it reads,
- *     because its {@link BatchOperation} will repeat it
  * @param complete whether a read or a list hears every member that is up, so that it finds each
  *     acknowledged write (P16)
- * @param repeated whether the node repeats the read for a client that waits. It is then left out of
- *     the counts of requests, and of replays
  */
 public record OperationOptions(
         int quorum,
@@ -28,9 +23,23 @@ public record OperationOptions(
         @Nullable Siblings context,
         boolean repairs,
         long deadlineMillis,
-        boolean tentative,
         boolean complete,
-        boolean repeated) {
+        Purpose purpose) {
+
+    /** What the caller does with the outcome. */
+    public enum Purpose {
+        /** A client gets the outcome. */
+        CLIENT,
+        /** The request gives up as soon as memory is short, and the caller then repeats it. */
+        TENTATIVE,
+        /** The node reads for itself. The read is left out of the counts, and of replays. */
+        INTERNAL;
+
+        /** Whether an outcome counts as a request of a client. */
+        public boolean isCounted(boolean failedUnderOverload) {
+            return this == CLIENT || (this == TENTATIVE && !failedUnderOverload);
+        }
+    }
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -41,7 +50,7 @@ public record OperationOptions(
             @Nullable Siblings context,
             boolean repairs,
             long deadlineMillis) {
-        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, false, false);
+        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, Purpose.CLIENT);
     }
 
     public OperationOptions(
@@ -64,67 +73,22 @@ public record OperationOptions(
 
     public OperationOptions withContext(@Nullable Siblings read) {
         return new OperationOptions(
-                quorum,
-                mode,
-                timeoutMillis,
-                read,
-                repairs,
-                deadlineMillis,
-                tentative,
-                complete,
-                repeated);
+                quorum, mode, timeoutMillis, read, repairs, deadlineMillis, complete, purpose);
     }
 
     public OperationOptions withDeadline(long millis) {
         return new OperationOptions(
-                quorum,
-                mode,
-                timeoutMillis,
-                context,
-                repairs,
-                millis,
-                tentative,
-                complete,
-                repeated);
-    }
-
-    public OperationOptions asTentative() {
-        return new OperationOptions(
-                quorum,
-                mode,
-                timeoutMillis,
-                context,
-                repairs,
-                deadlineMillis,
-                true,
-                complete,
-                repeated);
+                quorum, mode, timeoutMillis, context, repairs, millis, complete, purpose);
     }
 
     public OperationOptions withComplete(boolean hearsAll) {
         return new OperationOptions(
-                quorum,
-                mode,
-                timeoutMillis,
-                context,
-                repairs,
-                deadlineMillis,
-                tentative,
-                hearsAll,
-                repeated);
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, hearsAll, purpose);
     }
 
-    public OperationOptions withRepeated(boolean again) {
+    public OperationOptions withPurpose(Purpose other) {
         return new OperationOptions(
-                quorum,
-                mode,
-                timeoutMillis,
-                context,
-                repairs,
-                deadlineMillis,
-                tentative,
-                complete,
-                again);
+                quorum, mode, timeoutMillis, context, repairs, deadlineMillis, complete, other);
     }
 
     public boolean hasDeadline() {

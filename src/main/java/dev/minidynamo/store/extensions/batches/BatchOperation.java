@@ -1,8 +1,9 @@
 package dev.minidynamo.store.extensions.batches;
 
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.OperationOptions.Purpose;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.batches.BatchListener.Skip;
@@ -26,9 +27,9 @@ import java.util.function.Consumer;
  * client's repetition of a would overwrite it.
  *
  * <p>The size of a value is not known before it is read, and after many small values a batch reads
- * hundreds at once. So its lines are {@linkplain OperationOptions#tentative tentative}. Once one of
- * them has found too little memory, the batch repeats such lines, and runs only a few at a time
- * (P12). This includes strict writes, because replicas send their values with their versions.
+ * hundreds at once. So its lines are {@linkplain Purpose#TENTATIVE tentative}. Once one of them has
+ * found too little memory, the batch repeats such lines, and runs only a few at a time (P12). This
+ * includes strict writes, because replicas send their values with their versions.
  */
 public final class BatchOperation {
 
@@ -39,7 +40,7 @@ public final class BatchOperation {
     private static final int FIRST_READS = 4;
 
     private final List<BatchLine> lines;
-    private final SingleKeyOperations coordinator;
+    private final QuorumCoordinator coordinator;
     private final Consumer<OperationWindow.Operation> window;
     private final long maxBytes;
     private final Clock clock;
@@ -57,9 +58,9 @@ public final class BatchOperation {
     private boolean answerFull;
     private boolean throttled;
 
-    public BatchOperation(
+    BatchOperation(
             List<BatchLine> lines,
-            SingleKeyOperations coordinator,
+            QuorumCoordinator coordinator,
             OperationWindow window,
             Clock clock,
             BatchListener listener) {
@@ -74,7 +75,7 @@ public final class BatchOperation {
         this.open = lines.size();
     }
 
-    public void start() {
+    void start() {
         Map<Key, Integer> lastOfKey = new HashMap<>();
         for (int index = 0; index < lines.size(); index++) {
             Integer previous = lastOfKey.put(lines.get(index).key(), index);
@@ -119,11 +120,13 @@ public final class BatchOperation {
                 skip(index, reason);
                 return;
             }
-            OperationOptions options = throttled ? line.options() : line.options().asTentative();
+            boolean tentative = !throttled;
+            OperationOptions options =
+                    tentative ? line.options().withPurpose(Purpose.TENTATIVE) : line.options();
             Consumer<WriteOutcome> written =
                     outcome -> {
                         end.run();
-                        if (options.tentative() && outcome.failedUnderOverload()) {
+                        if (tentative && outcome.failedUnderOverload()) {
                             repeatThrottled();
                         } else {
                             onWritten(index, outcome);
@@ -132,7 +135,7 @@ public final class BatchOperation {
             Consumer<ReadOutcome> read =
                     outcome -> {
                         end.run();
-                        if (options.tentative() && outcome.failedUnderOverload()) {
+                        if (tentative && outcome.failedUnderOverload()) {
                             repeatThrottled();
                         } else {
                             onRead(index, outcome);

@@ -5,7 +5,6 @@ import dev.minidynamo.store.coordinator.operation.BytesInFlight;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
 import dev.minidynamo.store.extensions.batches.OperationWindow;
 import dev.minidynamo.store.extensions.lists.ListRound.Candidate;
 import dev.minidynamo.store.extensions.lists.ListRound.Candidates;
@@ -33,7 +32,7 @@ import java.util.function.Consumer;
  * The second step of a {@link ListOperation}: reads the keys that the pages of the nodes do not
  * decide, and fetches the values if the client wants them. Each list has a reader of its own.
  */
-public final class ListCandidateReader {
+final class ListCandidateReader {
 
     /** After this time, the other owners are asked for a value too. */
     private static final long FETCH_MILLIS = 400;
@@ -44,7 +43,7 @@ public final class ListCandidateReader {
     private final Transport transport;
     private final boolean withValues;
     private final OperationOptions options;
-    private final SingleKeyOperations coordinator;
+    private final ListCostMeter meter;
     private final VersionSource versionSource;
     private final OperationWindow window;
     private final BytesInFlight.Share memory;
@@ -55,11 +54,11 @@ public final class ListCandidateReader {
      */
     private final Set<NodeId> unheardByReads = new TreeSet<>();
 
-    public ListCandidateReader(
+    ListCandidateReader(
             NodeContext nodeContext,
             boolean withValues,
             OperationOptions options,
-            SingleKeyOperations coordinator,
+            ListCostMeter meter,
             VersionSource versionSource,
             OperationWindow window,
             BytesInFlight.Share memory) {
@@ -69,7 +68,7 @@ public final class ListCandidateReader {
         this.transport = nodeContext.transport();
         this.withValues = withValues;
         this.options = options;
-        this.coordinator = coordinator;
+        this.meter = meter;
         this.versionSource = versionSource;
         this.window = window;
         this.memory = memory;
@@ -104,7 +103,7 @@ public final class ListCandidateReader {
                                 /* context= */ null,
                                 /* repairs= */ withValues && options.repairs())
                         .withComplete(options.complete())
-                        .withRepeated(options.repeated());
+                        .withPurpose(options.purpose());
 
         private ListOutcome.@Nullable Unavailable failure;
         private long valueBytes;
@@ -204,7 +203,7 @@ public final class ListCandidateReader {
             }
 
             private void get(Key key, Runnable ended) {
-                coordinator.get(
+                meter.get(
                         key,
                         readOptions,
                         outcome -> {

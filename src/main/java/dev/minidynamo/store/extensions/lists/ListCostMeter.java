@@ -1,10 +1,8 @@
 package dev.minidynamo.store.extensions.lists;
 
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
-import dev.minidynamo.store.coordinator.operation.SingleKeyOperations;
-import dev.minidynamo.store.coordinator.operation.ValueToWrite;
-import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
@@ -17,7 +15,7 @@ import java.util.function.Consumer;
  * Passes on the requests and reads of one list, and counts them. A page does not show what it has
  * cost: the same hundred keys take three requests if the owners agree, and a hundred reads if not.
  */
-public final class ListCostMeter implements SingleKeyOperations, Transport {
+final class ListCostMeter implements Transport {
 
     /** A read usually asks three owners. */
     private static final int REQUESTS_PER_READ = 3;
@@ -25,19 +23,19 @@ public final class ListCostMeter implements SingleKeyOperations, Transport {
     /** After an ordinary read, a complete one can ask each member three times. */
     private static final int COMPLETE_REQUESTS_PER_MEMBER = 3;
 
-    private final SingleKeyOperations operations;
+    private final QuorumCoordinator coordinator;
     private final Transport transport;
     private final int members;
     private int requests;
 
-    public ListCostMeter(SingleKeyOperations operations, Transport transport, int members) {
-        this.operations = operations;
+    ListCostMeter(QuorumCoordinator coordinator, Transport transport, int members) {
+        this.coordinator = coordinator;
         this.transport = transport;
         this.members = members;
     }
 
-    /** Returns the work so far, in the unit of {@link ReadState#cost}. */
-    public int cost() {
+    /** Returns the work so far, as a number of ordinary reads. */
+    int cost() {
         return requests / REQUESTS_PER_READ;
     }
 
@@ -52,27 +50,10 @@ public final class ListCostMeter implements SingleKeyOperations, Transport {
         transport.send(to, request, priority, timeoutMillis, onReply);
     }
 
-    @Override
-    public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
+    void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         requests +=
                 REQUESTS_PER_READ
                         + (options.complete() ? COMPLETE_REQUESTS_PER_MEMBER * members : 0);
-        operations.get(key, options, done);
-    }
-
-    @Override
-    public void put(
-            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
-        operations.put(key, value, options, done);
-    }
-
-    @Override
-    public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
-        operations.delete(key, options, done);
-    }
-
-    @Override
-    public long versionMillis() {
-        return operations.versionMillis();
+        coordinator.get(key, options, done);
     }
 }

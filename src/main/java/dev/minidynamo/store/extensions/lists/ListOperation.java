@@ -47,7 +47,7 @@ import java.util.function.Consumer;
  * <p>If too few owners have all their data, the list asks all members twice, because a key can move
  * between two answers.
  */
-public final class ListOperation {
+final class ListOperation {
 
     /**
      * One round finds the hints. The second finds those that have moved to a former owner
@@ -82,7 +82,7 @@ public final class ListOperation {
 
     private long ringFingerprint;
 
-    public ListOperation(
+    ListOperation(
             NodeContext nodeContext,
             Request.ListKeys request,
             OperationOptions options,
@@ -105,7 +105,7 @@ public final class ListOperation {
 
     // ---- ask the nodes for their keys
 
-    public void start() {
+    void start() {
         memory.release();
         if (memory.isNodeFull()) {
             fail(OVERLOADED, 0);

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.extensions.waiting;
 
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.OperationOptions.Purpose;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,9 @@ final class WaitGroup<T> {
      * @param isOver tests whether a wait that ends at a time is over
      */
     void read(Scheduler scheduler, LongPredicate isOver, ReadListener listener) {
-        OperationOptions options = subject.options().withRepeated(arrived.isEmpty());
+        OperationOptions options =
+                subject.options()
+                        .withPurpose(arrived.isEmpty() ? Purpose.INTERNAL : Purpose.CLIENT);
         present.addAll(arrived);
         arrived.clear();
         reading = true;

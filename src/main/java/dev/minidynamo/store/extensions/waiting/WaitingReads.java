@@ -1,11 +1,17 @@
 package dev.minidynamo.store.extensions.waiting;
 
 import dev.minidynamo.store.context.NodeContext;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.ReadOutcome;
+import dev.minidynamo.store.extensions.lists.ListCoordinator;
+import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.KeyRange;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.ring.Ring;
 
@@ -48,6 +54,8 @@ public final class WaitingReads {
     private final Ring ring;
     private final Scheduler scheduler;
     private final Clock clock;
+    private final QuorumCoordinator coordinator;
+    private final ListCoordinator lists;
     private final LongSupplier clusterMillis;
     private final long maxRunningBytes;
     private final ReadBudget budget = new ReadBudget(this::onPaid);
@@ -76,13 +84,44 @@ public final class WaitingReads {
      *     other clients
      */
     public WaitingReads(
-            NodeContext nodeContext, LongSupplier clusterMillis, long maxLargeReadBytes) {
+            NodeContext nodeContext,
+            QuorumCoordinator coordinator,
+            ListCoordinator lists,
+            LongSupplier clusterMillis,
+            long maxLargeReadBytes) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.scheduler = nodeContext.scheduler();
         this.clock = nodeContext.clock();
+        this.coordinator = coordinator;
+        this.lists = lists;
         this.clusterMillis = clusterMillis;
         this.maxRunningBytes = maxLargeReadBytes / 2;
+    }
+
+    /** Reads a key until the client lacks the answer, or its time is over. */
+    public void awaitKey(Key key, OperationOptions options, WaitingClient<ReadOutcome> client) {
+        WaitReader<ReadOutcome> reader =
+                (each, done) ->
+                        coordinator.get(key, each, read -> done.accept(read, ReadState.of(read)));
+        add(new WaitSubject.OfKey(key, options), reader, client);
+    }
+
+    /** Like {@link #awaitKey}, for one page of a list. */
+    public void awaitList(
+            Request.ListKeys page,
+            boolean withValues,
+            OperationOptions options,
+            WaitingClient<ListOutcome> client) {
+        WaitReader<ListOutcome> reader =
+                (each, done) ->
+                        lists.listWithCost(
+                                page,
+                                withValues,
+                                each,
+                                (list, cost) ->
+                                        done.accept(list, ReadState.of(list).plusCost(cost)));
+        add(new WaitSubject.OfRange(page, withValues, options), reader, client);
     }
 
     /** Adds a client. Equal subjects must have readers that do the same. */
@@ -243,16 +282,16 @@ public final class WaitingReads {
     private void read(WaitGroup<?> group, Optional<ReadBudget.Reason> paidAs) {
         boolean afterSignal = paidAs.isPresent() && group.signalled;
         int expectedCost = group.cost();
-        int lists = groupsOfRanges.containsKey(group) ? 1 : 0;
+        int pages = groupsOfRanges.containsKey(group) ? 1 : 0;
         long bytes = largeBytesOf(group);
         group.signalled = false;
-        runningLists += lists;
+        runningLists += pages;
         runningBytes += bytes;
         group.read(
                 scheduler,
                 endMillis -> ending || endMillis <= clock.monotonicMillis(),
                 (state, answered) -> {
-                    runningLists -= lists;
+                    runningLists -= pages;
                     runningBytes -= bytes;
                     paidAs.ifPresent(reason -> {
                         budget.refund(reason, expectedCost);

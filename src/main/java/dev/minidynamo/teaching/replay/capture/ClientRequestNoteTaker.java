@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.replay.capture;
 
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
+import dev.minidynamo.store.coordinator.operation.OperationOptions.Purpose;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
@@ -56,7 +57,9 @@ final class ClientRequestNoteTaker {
                 super.get(
                         key,
                         options,
-                        buffer.isNoted(key) && !options.repeated() ? notedRead(key, done) : done);
+                        buffer.isNoted(key) && options.purpose() != Purpose.INTERNAL
+                                ? notedRead(key, done)
+                                : done);
             }
         };
     }

@@ -280,12 +280,15 @@ class WritersTakeTurnsTest {
         story.waitForAnswer(write(near, PRESENT), seconds(1));
         story.waitFor(20);
         Request.Turn ask = new Request.AskTurn(SEAT, 1, 1_000);
-        story.runAt(keeper, node -> node.conditions().handle(SimClusterSpec.id(far), ask));
+        story.runAt(
+                keeper, node -> node.extensions().conditions().handle(SimClusterSpec.id(far), ask));
         PendingAnswer<WriteOutcome> waiting = write(near, PRESENT);
         story.waitFor(20);
 
         Request.Turn grant = new Request.GrantTurn(SEAT, 1);
-        story.runAt(near, node -> node.conditions().handle(SimClusterSpec.id(keeper), grant));
+        story.runAt(
+                near,
+                node -> node.extensions().conditions().handle(SimClusterSpec.id(keeper), grant));
 
         assertThat(story.waitForAnswer(waiting, seconds(3)).rounds().waitedMicros())
                 .isGreaterThan(500_000);

@@ -105,7 +105,8 @@ class LargeWaitsHarmNobodyTest {
         WaitReader<ListOutcome> reader =
                 (options, done) ->
                         story.node(N1)
-                                .coordinator()
+                                .extensions()
+                                .lists()
                                 .list(
                                         new Request.ListKeys(
                                                 page.range(), false, limits.removeFirst()),
@@ -117,7 +118,7 @@ class LargeWaitsHarmNobodyTest {
         story.runAt(
                 N1,
                 node ->
-                        node.coordinator()
+                        node.extensions()
                                 .waiting()
                                 .add(
                                         new WaitSubject.OfRange(page, true, r(2)),
@@ -142,7 +143,8 @@ class LargeWaitsHarmNobodyTest {
                     N1,
                     node -> {
                         Object memory = new Object();
-                        node.coordinator()
+                        node.extensions()
+                                .waiting()
                                 .awaitKey(
                                         milk,
                                         r(2),

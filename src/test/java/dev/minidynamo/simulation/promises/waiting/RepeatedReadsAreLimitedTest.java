@@ -39,7 +39,7 @@ class RepeatedReadsAreLimitedTest {
     private void await(WaitSubject subject) {
         WaitReader<String> reader = (_, done) -> running.add(state -> done.accept("same", state));
         WaitingClient<String> client = new WaitingClient<>(seconds(60), (_, _) -> true, _ -> {});
-        story.runAt(N1, node -> node.coordinator().waiting().add(subject, reader, client));
+        story.runAt(N1, node -> node.extensions().waiting().add(subject, reader, client));
     }
 
     private void awaitKeys(int count) {

@@ -59,7 +59,7 @@ class SignalsStarveNoTimerTest {
                     N1,
                     node ->
                             IntStream.range(0, otherRequests / 20)
-                                    .forEach(_ -> node.coordinator().favourSingleRequests()));
+                                    .forEach(_ -> node.extensions().favourSingleRequests()));
             story.waitFor(millis(50));
         }
 

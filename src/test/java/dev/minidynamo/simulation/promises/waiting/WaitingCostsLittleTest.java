@@ -116,7 +116,7 @@ class WaitingCostsLittleTest {
                     N1,
                     node ->
                             IntStream.range(0, 1_000)
-                                    .forEach(_ -> node.coordinator().favourSingleRequests()));
+                                    .forEach(_ -> node.extensions().favourSingleRequests()));
             story.waitFor(WaitingReads.TICK_MILLIS);
         }
         assertThat(reads).isBetween(100, 250);
@@ -130,7 +130,7 @@ class WaitingCostsLittleTest {
         PendingAnswer<ReadOutcome> before = story.clientOf(N1).awaitKey(MILK, null, WAIT, r(2));
         story.waitFor(seconds(1));
 
-        story.runAt(N1, node -> node.coordinator().waiting().endAll());
+        story.runAt(N1, node -> node.extensions().waiting().endAll());
 
         assertThat(story.waitForAnswer(before, millis(20))).isMissing();
         assertThat(
