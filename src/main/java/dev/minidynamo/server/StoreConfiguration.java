@@ -16,6 +16,7 @@ import dev.minidynamo.store.membership.catchup.CatchUpManager;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -104,6 +105,7 @@ class StoreConfiguration {
     Node node(
             NodeContext nodeContext,
             WalStore store,
+            PurgeHorizon horizon,
             HintManager hintManager,
             CatchUpManager catchUpManager,
             AntiEntropyScheduler antiEntropyScheduler,
@@ -114,6 +116,7 @@ class StoreConfiguration {
                 assembly.node(
                         nodeContext,
                         store,
+                        horizon,
                         hintManager,
                         catchUpManager,
                         antiEntropyScheduler,
@@ -155,6 +158,12 @@ class StoreConfiguration {
         return loop.call(() -> assembly.merkleTree(ring, store));
     }
 
+    /** Knows up to which time the members agree that tombstones may be removed. */
+    @Bean
+    PurgeHorizon purgeHorizon(WalStore store) {
+        return loop.call(() -> assembly.purgeHorizon(store));
+    }
+
     /**
      * Says whether this node may answer a read, and fetches what it lacks after a lost disk or a
      * change of the ring. After a long absence, it drops outdated values from the store and the
@@ -164,10 +173,11 @@ class StoreConfiguration {
     CatchUpManager catchUpManager(
             NodeContext nodeContext,
             WalStore store,
+            PurgeHorizon horizon,
             MerkleTree merkleTree,
             HintManager hintManager) {
-        return loop.call(
-                () -> assembly.catchUpManager(nodeContext, store, merkleTree, hintManager));
+        return loop.call(() ->
+                assembly.catchUpManager(nodeContext, store, horizon, merkleTree, hintManager));
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.SetAsideStatus;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class NodeEventLog {
     private static final int MAX_EVENTS = 200;
 
     private final WalStore store;
+    private final PurgeHorizon horizon;
     private final HintManager hintManager;
     private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
@@ -75,6 +77,7 @@ public final class NodeEventLog {
 
     NodeEventLog(NodeContext nodeContext, NodeParts parts, NodeProblemMonitor problemMonitor) {
         this.store = parts.store();
+        this.horizon = parts.horizon();
         this.hintManager = parts.hints();
         this.catchUp = parts.catchUp();
         this.antiEntropy = parts.antiEntropy();
@@ -107,7 +110,7 @@ public final class NodeEventLog {
 
     void start() {
         mayAnswer = mayAnswerNow();
-        if (store.clockFile().blank()) {
+        if (store.files().clock().blank()) {
             add("blank", "Began with an empty folder, and has not caught up yet.");
         }
         failureDetector.onChange(this::peerChanged);
@@ -203,7 +206,7 @@ public final class NodeEventLog {
 
     /** Waits for the end of a drop, so that it has one event however long it takes. */
     private void addSetAside(SetAsideStatus setAside) {
-        if (store.horizon().isBehind()) {
+        if (horizon.isBehind()) {
             return;
         }
         if (setAside.values() > reportedSetAside) {

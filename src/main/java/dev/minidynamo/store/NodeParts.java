@@ -10,6 +10,7 @@ import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.membership.catchup.CatchUpManager;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 /**
  * All parts of a node, for the classes that serve the node as a whole: {@link Node}, {@link
@@ -18,6 +19,7 @@ import dev.minidynamo.store.tombstones.TombstoneReaper;
  */
 record NodeParts(
         WalStore store,
+        PurgeHorizon horizon,
         HintManager hints,
         CatchUpManager catchUp,
         AntiEntropyScheduler antiEntropy,

@@ -17,6 +17,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ public final class NodeProblemMonitor {
     private final NodeId self;
     private final Ring ring;
     private final WalStore store;
+    private final PurgeHorizon horizon;
     private final MemberSupport memberSupport;
     private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
@@ -69,6 +71,7 @@ public final class NodeProblemMonitor {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = parts.store();
+        this.horizon = parts.horizon();
         this.memberSupport = parts.extensions().conditions().memberSupport();
         this.catchUp = parts.catchUp();
         this.antiEntropy = parts.antiEntropy();
@@ -139,7 +142,7 @@ public final class NodeProblemMonitor {
         }
         add(NodeProblem.FOLDER, SHORT_MILLIS, catchUp.folderProblem());
         String notSetAside = store.setAside().failure();
-        if (store.horizon().isBehind() && !notSetAside.isEmpty()) {
+        if (horizon.isBehind() && !notSetAside.isEmpty()) {
             add(
                     "setting aside",
                     SHORT_MILLIS,

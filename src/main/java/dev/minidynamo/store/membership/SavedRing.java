@@ -7,8 +7,8 @@ import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.storage.state.EarlierRingsFile;
+import dev.minidynamo.store.storage.state.HorizonFile;
 import dev.minidynamo.store.storage.state.RingFile;
-import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 /** The ring in this node's data folder. A node uses an agreed ring only after it has saved it. */
 public final class SavedRing {
@@ -25,7 +25,7 @@ public final class SavedRing {
     public SavedRing(Membership atStart, Disk disk, WalStore store) {
         this.disk = disk;
         this.store = store;
-        this.wasMember = atStart.epoch() >= 0 || !store.horizon().own().isKnown();
+        this.wasMember = atStart.epoch() >= 0 || !store.files().horizon().own().isKnown();
     }
 
     /** Returns the ring on disk or, if there is none, that of {@code nodes.json}. */
@@ -36,7 +36,7 @@ public final class SavedRing {
         }
         Membership updated = saved.updatedBy(nodesFile);
         // A folder with a horizon is not from an earlier version, even if it has lost a file.
-        return hasAgreedQuorums(disk) || PurgeHorizon.isIn(disk, store.log().directory())
+        return hasAgreedQuorums(disk) || HorizonFile.isIn(disk, store.log().directory())
                 ? updated
                 : updated.withQuorumsOf(nodesFile);
     }

@@ -36,6 +36,9 @@ public enum HiddenKey {
     /** All keys with the reserved prefix. */
     public static final KeyRange RESERVED = KeyRange.ofPrefix(PREFIX);
 
+    /** Longer than a hint usually waits, and shorter than the least age of a removed entry. */
+    private static final long QUIET_MILLIS = 10_000;
+
     private final byte letter;
 
     HiddenKey(char letter) {
@@ -90,6 +93,18 @@ public enum HiddenKey {
         return roleOf(key) == null
                 ? key
                 : Key.of(Arrays.copyOfRange(bytes, ADDED_BYTES, bytes.length));
+    }
+
+    /**
+     * Whether a cell of a hidden key may use the reserve of a full disk. Each conditional write
+     * stores dead cells, which would soon leave no reserve for deletes. So a cell must clear a
+     * proposal, or be the last one of a key that has become quiet, which all owners need before
+     * they can remove it.
+     */
+    public static boolean mayUseReserve(Cell cell, boolean replacesLastingValue, long nowMillis) {
+        return replacesLastingValue
+                ? !cell.hasValue()
+                : cell.deadSinceMillis() < nowMillis - QUIET_MILLIS;
     }
 
     static boolean hasReservedPrefix(Key key) {

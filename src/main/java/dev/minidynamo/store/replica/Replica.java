@@ -51,6 +51,7 @@ public final class Replica {
     private static final int MAX_REFUSED_WRITES = 1_000;
 
     private final WalStore store;
+    private final PurgeHorizon horizon;
     private final HintManager hints;
     private final Supplier<ReadEligibility> mayList;
     private final Function<Key, ReadEligibility> mayAnswer;
@@ -71,6 +72,7 @@ public final class Replica {
      */
     public Replica(
             WalStore store,
+            PurgeHorizon horizon,
             HintManager hints,
             Supplier<ReadEligibility> mayList,
             Function<Key, ReadEligibility> mayAnswer,
@@ -78,6 +80,7 @@ public final class Replica {
             SiblingLimits siblingLimits,
             LargeReadLimit largeReads) {
         this.store = store;
+        this.horizon = horizon;
         this.hints = hints;
         this.mayList = mayList;
         this.mayAnswer = mayAnswer;
@@ -88,7 +91,7 @@ public final class Replica {
 
     /** Stores a cell, or a hint; replies once it is as durable as {@code SyncMode} says. */
     public void write(NodeId from, Request.Write write, Consumer<Reply> onReply) {
-        if (store.horizon().isOutdated(from, write.cell())) {
+        if (horizon.isOutdated(from, write.cell())) {
             onReply.accept(OUTDATED);
         } else if (wouldMixWithOutdatedCells(write.cell())) {
             onReply.accept(MAY_NOT_ANSWER);
@@ -119,7 +122,6 @@ public final class Replica {
      * and keep them from being dropped.
      */
     private boolean wouldMixWithOutdatedCells(Cell cell) {
-        PurgeHorizon horizon = store.horizon();
         return horizon.isBehind()
                 && (cell instanceof Siblings
                         || cell.version().wallMillis() < horizon.highest().removed());

@@ -19,6 +19,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 
@@ -133,16 +134,20 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
             if (usesHorizon) {
-                return super.catchUpManager(nodeContext, store, tree, hints);
+                return super.catchUpManager(nodeContext, store, horizon, tree, hints);
             }
-            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
+            return new AssembledCatchUpManager(nodeContext, store, horizon, tree, hints::all) {
                 @Override
                 public void observeHorizon(NodeId member, @Nullable Horizon theirs) {
                     long consented =
                             Math.max(
-                                    store.horizon().own().consented(),
+                                    horizon.own().consented(),
                                     theirs == null ? 0 : theirs.consented());
                     super.observeHorizon(member, new Horizon(consented, 0));
                 }

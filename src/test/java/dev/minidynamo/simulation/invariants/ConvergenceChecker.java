@@ -63,7 +63,7 @@ public final class ConvergenceChecker {
                         + " is not synchronised: "
                         + running.antiEntropy().status().notSynchronisedBecause();
             }
-            if (running.store().horizon().doubtedRemoval() > 0) {
+            if (running.horizon().doubtedRemoval() > 0) {
                 return node.id + " refuses a folder";
             }
             int outstanding = running.antiEntropy().status().partitionsToSynchronise();

@@ -332,7 +332,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
 
     @Override
     public void opened(SimNode node, Node assembled) {
-        Horizon horizon = assembled.store().horizon().own();
+        Horizon horizon = assembled.horizon().own();
         forkIsDisguised |=
                 isLost(node)
                         && PlanQueries.has(plan, FaultKind.FORKED_FOLDER, node)
@@ -374,7 +374,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     }
 
     private boolean believesFork(SimNode node) {
-        return !isLost(node) && node.opened() != null && node.opened().store().horizon().isBehind();
+        return !isLost(node) && node.opened() != null && node.opened().horizon().isBehind();
     }
 
     // ---- messages

@@ -13,6 +13,7 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.storage.SetAsideFolder;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -79,12 +80,16 @@ final class FolderMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
-            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, horizon, tree, hints::all) {
                 @Override
                 public void observeHorizon(NodeId member, Horizon reported) {
                     super.observeHorizon(member, reported);
-                    store.horizon().believe();
+                    horizon.believe();
                 }
             };
         }

@@ -23,6 +23,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -159,8 +160,12 @@ final class HintMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
-            return new AssembledCatchUpManager(nodeContext, store, tree, List::of);
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, horizon, tree, List::of);
         }
     }
 

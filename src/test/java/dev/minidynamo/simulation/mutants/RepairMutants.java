@@ -28,6 +28,7 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.EarlyRemovalPlanGenerator;
@@ -210,11 +211,15 @@ final class RepairMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
             NodeContext owningAll =
                     nodeContext(
                             ownedByAll(), nodeContext.transport(), nodeContext.failureDetector());
-            return super.catchUpManager(owningAll, store, tree, hints);
+            return super.catchUpManager(owningAll, store, horizon, tree, hints);
         }
 
         private Ring ownedByAll() {
@@ -247,10 +252,14 @@ final class RepairMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
-            store.clockFile().setSynchronised(true, () -> {});
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
+            store.files().clock().setSynchronised(true, () -> {});
             environment.scheduler().execute(() -> {});
-            return super.catchUpManager(nodeContext, store, tree, hints);
+            return super.catchUpManager(nodeContext, store, horizon, tree, hints);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -105,8 +106,12 @@ public final class SizeMutants {
 
         @Override
         public CatchUpManager catchUpManager(
-                NodeContext nodeContext, WalStore store, MerkleTree tree, HintManager hints) {
-            return new AssembledCatchUpManager(nodeContext, store, tree, hints::all) {
+                NodeContext nodeContext,
+                WalStore store,
+                PurgeHorizon horizon,
+                MerkleTree tree,
+                HintManager hints) {
+            return new AssembledCatchUpManager(nodeContext, store, horizon, tree, hints::all) {
                 @Override
                 public boolean isRingChanging() {
                     return false;

@@ -74,7 +74,7 @@ public final class StoryCopies {
     /** Makes the folder of a running node look as if the node had last run this long ago. */
     public void backdateFolder(int node, long millis) {
         NodeTools.stopWritingTheClockFile(story.node(node));
-        story.node(node).store().clockFile().persist(0, story.wallMillis() - millis, () -> {});
+        story.node(node).store().files().clock().persist(0, story.wallMillis() - millis, () -> {});
         story.waitFor(SYNC_MILLIS);
     }
 

@@ -66,7 +66,7 @@ final class FolderOperator {
 
     private static boolean refuses(SimNode node, SimNode peer) {
         return node.node() != null
-                && node.node().store().horizon().doubts(peer.id)
+                && node.node().horizon().doubts(peer.id)
                 && node.node().problemMonitor().problems().stream()
                         .anyMatch(problem -> problem.subject().equals(NodeProblem.FOLDER));
     }
@@ -78,7 +78,7 @@ final class FolderOperator {
         if (node.node() == null || !PlanQueries.mayMislead(cluster.plan)) {
             return false;
         }
-        PurgeHorizon horizon = node.node().store().horizon();
+        PurgeHorizon horizon = node.node().horizon();
         return horizon.highest().removed() > horizon.own().removed()
                 && node.node().problemMonitor().problems().stream()
                         .anyMatch(problem -> problem.subject().equals("catching up"));

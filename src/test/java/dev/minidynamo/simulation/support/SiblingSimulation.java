@@ -186,7 +186,7 @@ public final class SiblingSimulation implements SimClusterListener {
             if (node == null || node.catchUp().mayAnswer() != ReadEligibility.YES) {
                 return member.id + " is not there yet";
             }
-            if (node.store().horizon().doubtedRemoval() > 0) {
+            if (node.horizon().doubtedRemoval() > 0) {
                 return member.id + " refuses a folder";
             }
             node.antiEntropy().setEnabled(true);

@@ -41,6 +41,7 @@ class LargeReadLimitTest {
     private final Replica replica =
             new Replica(
                     node.store(),
+                    node.horizon(),
                     node.hints(),
                     node.catchUp()::mayAnswer,
                     node.catchUp()::mayAnswer,

@@ -56,11 +56,10 @@ class GoldenDirectoryTest {
                 new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
         fixture.snapshot();
         fixture.apply("cow", tombstone(70_000));
-        fixture.store().clockFile().setSynchronised(true, () -> {});
-        fixture.store().completePartitions().replace(COMPLETE, () -> {});
-        fixture.store().horizon().consentTo(8);
-        fixture.store().horizon().recordRemoval(7);
-        fixture.store().clockFile().persist(5, 6, () -> {});
+        fixture.store().files().clock().setSynchronised(true, () -> {});
+        fixture.store().files().completePartitions().replace(COMPLETE, () -> {});
+        fixture.store().files().horizon().save(new Horizon(8, 7));
+        fixture.store().files().clock().persist(5, 6, () -> {});
         fixture.loop.runFor(100);
         fixture.killProcess();
         return fixture;
@@ -103,10 +102,10 @@ class GoldenDirectoryTest {
                                             new byte[] {0, -1},
                                             "text/plain",
                                             99)));
-            assertThat(fixture.store().clockFile().synchronised()).isTrue();
-            assertThat(fixture.store().horizon().own()).isEqualTo(Horizon.UNKNOWN);
-            assertThat(fixture.store().clockFile().lastAliveMillis()).isEqualTo(6);
-            assertThat(fixture.store().completePartitions().known()).isEqualTo(COMPLETE);
+            assertThat(fixture.store().files().clock().synchronised()).isTrue();
+            assertThat(fixture.store().files().horizon().own()).isEqualTo(Horizon.UNKNOWN);
+            assertThat(fixture.store().files().clock().lastAliveMillis()).isEqualTo(6);
+            assertThat(fixture.store().files().completePartitions().known()).isEqualTo(COMPLETE);
             assertThat(fixture.store().status().start().notes()).isEmpty();
             assertThat(fixture.store().status().start().recovery().records())
                     .isEqualTo(withSnapshot ? 1 : 3);

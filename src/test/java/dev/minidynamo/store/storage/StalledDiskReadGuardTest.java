@@ -43,7 +43,7 @@ class StalledDiskReadGuardTest {
 
             fixture.disk.hang();
             fixture.ask(store -> {
-                store.clockFile().persist(NOW, 0, () -> {}); // as a node does twice a second
+                store.files().clock().persist(NOW, 0, () -> {}); // as a node does twice a second
                 return true;
             });
             await().until(() -> fixture.ask(store -> store.readGuard.isDiskSlow()));

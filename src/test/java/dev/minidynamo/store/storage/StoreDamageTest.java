@@ -311,7 +311,7 @@ class StoreDamageTest {
     void aSectorThatCannotBeReadKeepsNoNodeFromStarting() {
         fixture.apply("a", live(5, "precious"));
         fixture.store().upkeep().snapshot(done -> {});
-        fixture.store().clockFile().setSynchronised(true, () -> {});
+        fixture.store().files().clock().setSynchronised(true, () -> {});
         fixture.loop.runFor(3_000);
         List<String> paths = fixture.disk.paths();
         assertThat(paths).contains("kv/0000000001.seg", "kv/manifest", "kv/snapshot", "node.json");

@@ -73,6 +73,7 @@ final class CatchUpLoop {
     CatchUpLoop(
             NodeContext nodeContext,
             WalStore store,
+            PurgeHorizon horizon,
             NodeStateTracker node,
             PartitionStateTracker partitions,
             FolderHistoryCheck history,
@@ -83,7 +84,7 @@ final class CatchUpLoop {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = store;
-        this.horizon = store.horizon();
+        this.horizon = horizon;
         this.scheduler = nodeContext.scheduler();
         this.node = node;
         this.partitions = partitions;
@@ -243,7 +244,7 @@ final class CatchUpLoop {
         if (activity == Activity.IDLE && ring.contains(self)) {
             activity = Activity.DROPPING;
             Runnable next = () -> pause(horizon.isBehind() ? RETRY_MILLIS : 0);
-            store.clockFile().setSynchronised(false, () -> dropper.drop(next));
+            store.files().clock().setSynchronised(false, () -> dropper.drop(next));
         }
     }
 

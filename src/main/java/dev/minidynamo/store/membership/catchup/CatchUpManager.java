@@ -23,6 +23,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ public class CatchUpManager {
     public CatchUpManager(
             NodeContext nodeContext,
             WalStore store,
+            PurgeHorizon horizon,
             MerkleTree tree,
             Supplier<List<? extends DroppableCells>> hints,
             NodeEnvironment environment,
@@ -84,10 +86,10 @@ public class CatchUpManager {
         node =
                 new NodeStateTracker(
                         store, folderAge, failureDetector, clock, options.graceMillis());
-        dropper = new OutdatedCellDropper(nodeContext, store, hints);
+        dropper = new OutdatedCellDropper(nodeContext, store, horizon, hints);
         history =
                 new FolderHistoryCheck(
-                        nodeContext, store.horizon(), node, dropper, requests, environment.fatal());
+                        nodeContext, horizon, node, dropper, requests, environment.fatal());
         earlierRings = new UnfinishedRingChanges(nodeContext, environment.disk());
         partitions = new PartitionStateTracker(self, store, tree, earlierRings);
         SyncSourceSelector sources = new SyncSourceSelector(nodeContext, node);
@@ -95,6 +97,7 @@ public class CatchUpManager {
                 new CatchUpLoop(
                         nodeContext,
                         store,
+                        horizon,
                         node,
                         partitions,
                         history,

@@ -35,7 +35,7 @@ final class NodeStateTracker {
             Clock clock,
             long graceMillis) {
         this.store = store;
-        this.clockFile = store.clockFile();
+        this.clockFile = store.files().clock();
         this.folderAge = folderAge;
         this.failureDetector = failureDetector;
         this.clock = clock;
@@ -66,7 +66,8 @@ final class NodeStateTracker {
      * It is a backup, has lost its horizon file, or has less data than a peer has seen.
      */
     boolean hasGoneBack() {
-        return store.horizon().own().isLost() || (!isCaughtUp() && folderAge.hasPeerSeenMore());
+        return store.files().horizon().own().isLost()
+                || (!isCaughtUp() && folderAge.hasPeerSeenMore());
     }
 
     /** Whether this process has to fill its folder, and has not done so yet. */

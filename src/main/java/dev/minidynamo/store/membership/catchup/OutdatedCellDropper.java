@@ -80,6 +80,7 @@ final class OutdatedCellDropper {
     OutdatedCellDropper(
             NodeContext nodeContext,
             WalStore store,
+            PurgeHorizon horizon,
             Supplier<List<? extends DroppableCells>> hints) {
         this.ring = nodeContext.ring();
         this.store = store;
@@ -87,7 +88,7 @@ final class OutdatedCellDropper {
         this.failureDetector = nodeContext.failureDetector();
         this.scheduler = nodeContext.scheduler();
         this.clock = nodeContext.clock();
-        this.horizon = store.horizon();
+        this.horizon = horizon;
     }
 
     /**

@@ -44,7 +44,7 @@ final class PartitionStateTracker {
         this.store = store;
         this.tree = tree;
         this.earlierRings = earlierRings;
-        this.completeFile = store.completePartitions();
+        this.completeFile = store.files().completePartitions();
         this.states =
                 new PartitionStateTable(PartitionSets.and(tree.owned(), completeFile.known()));
 

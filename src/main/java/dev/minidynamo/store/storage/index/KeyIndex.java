@@ -71,8 +71,11 @@ public final class KeyIndex {
 
     private long hiddenTombstones;
 
-    /** Ballots are dead from the start, so they need no place among the {@link #expiries}. */
-    private EntryTotals ballots = EntryTotals.NONE;
+    /**
+     * Hidden values that expire are dead from the start, so they need no place among the {@link
+     * #expiries}.
+     */
+    private EntryTotals deadHidden = EntryTotals.NONE;
 
     /** The total size of the log records that the index points at. */
     private long liveBytes;
@@ -168,9 +171,9 @@ public final class KeyIndex {
         return clientKeys() - deletedKeys() - expiries.passed(wallMillis).entries();
     }
 
-    /** Returns the totals of the tombstones, the expired values and the ballots. */
+    /** Returns the totals of the tombstones, and of the expired values, hidden or not. */
     public EntryTotals dead(long wallMillis) {
-        return tombstones.plus(expiries.passed(wallMillis), 1).plus(ballots, 1);
+        return tombstones.plus(expiries.passed(wallMillis), 1).plus(deadHidden, 1);
     }
 
     /** Returns the share of {@link #bytes()} that some entries take. */
@@ -398,7 +401,7 @@ public final class KeyIndex {
             tombstones = tombstones.plus(slot.totals(), sign);
             hiddenTombstones += hidden ? sign : 0;
         } else if (slot.expires() && hidden) {
-            ballots = ballots.plus(slot.totals(), sign);
+            deadHidden = deadHidden.plus(slot.totals(), sign);
         } else if (slot.expires()) {
             expiries.count(slot.deadSinceMillis(), slot.totals(), sign);
         }

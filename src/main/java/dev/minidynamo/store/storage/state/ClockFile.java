@@ -4,8 +4,6 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
-import java.util.function.LongSupplier;
-
 /**
  * What a node remembers about itself across restarts: how far its clock had come (P8), and whether
  * it has caught up (P13). {@link ClockFileContent} has the format.
@@ -20,22 +18,16 @@ public final class ClockFile {
     public static final long MARGIN_MILLIS = 5_000;
 
     private final ClockFileContent atStart;
-    private final LongSupplier minAliveMillis;
     private final StateFileWriter writer;
     private ClockFileContent content;
 
-    /**
-     * @param minAliveMillis the time that a consent needs; see {@link PurgeHorizon#minAliveMillis}
-     */
     public ClockFile(
             NodeEnvironment environment,
             DiskSpaceReserve reserve,
             SegmentedLog log,
-            ClockFileContent atStart,
-            LongSupplier minAliveMillis) {
+            ClockFileContent atStart) {
         this.atStart = atStart;
         this.content = atStart;
-        this.minAliveMillis = minAliveMillis;
         this.writer =
                 new StateFileWriter(
                         environment,
@@ -63,12 +55,9 @@ public final class ClockFile {
         writer.write(durable);
     }
 
-    /** Writes the file with at least the wall time that the purge horizon needs. */
-    public void persistForConsent(Runnable durable) {
-        persist(
-                content.hlcUpperBound(),
-                Math.max(content.aliveMillis(), minAliveMillis.getAsLong()),
-                durable);
+    /** Writes the file with at least this wall time. */
+    public void persistAtLeast(long aliveMillis, Runnable durable) {
+        persist(content.hlcUpperBound(), Math.max(content.aliveMillis(), aliveMillis), durable);
     }
 
     /** Whether the node has caught up with the other replicas of its data; survives restarts. */

@@ -49,7 +49,7 @@ public final class StateFileWriter {
     }
 
     /** Writes the file; {@code durable} runs when the current content is on the device. */
-    public void write(Runnable durable) {
+    void write(Runnable durable) {
         waiting.add(durable);
         unsaved.markChanged();
         if (unsaved.needsWrite()) {

@@ -2,26 +2,17 @@ package dev.minidynamo.store.tombstones.horizon;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Disk;
-import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Horizon;
-import dev.minidynamo.store.storage.state.ClockFile;
-import dev.minidynamo.store.storage.state.StateFileWriter;
-import dev.minidynamo.store.storage.wal.ChecksummedFile;
-import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
+import dev.minidynamo.store.storage.state.HorizonFile;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
- * The {@link Horizon} of this node, its file, and the horizons of the peers.
+ * The {@link Horizon} of this node, and the horizons of the peers.
  *
  * <p>No tombstone is removed before every member has its consent on disk. So a node that was only
  * away has consented to every removal. A node that hears of a removal after its consent is
@@ -36,13 +27,8 @@ import java.util.function.Consumer;
  */
 public final class PurgeHorizon {
 
-    private static final String NAME = "horizon";
-    private static final int MAGIC = 0x4d44485a; // MDHZ
-    private static final int BYTES = 2 * Long.BYTES;
-
     private final NodeId self;
-    private final StateFileWriter fileWriter;
-    private final Consumer<Runnable> writeClockFile;
+    private final HorizonFile file;
 
     /** The horizon in the last message of each peer; null for a peer that runs an older release. */
     private final Map<NodeId, @Nullable Horizon> peers = new TreeMap<>();
@@ -50,110 +36,24 @@ public final class PurgeHorizon {
     /** The members that report a removal without this node's consent, and are not believed. */
     private final Map<NodeId, Horizon> doubted = new TreeMap<>();
 
-    private Horizon own;
-    private Horizon durable;
-
-    /** The content for the file: the latest horizon whose consent the clock file covers. */
-    private Horizon covered;
-
     /** The latest consent and the latest removal of any member, as far as this node knows. */
     private Horizon highest;
 
-    /**
-     * @param writeClockFile makes {@link #minAliveMillis} durable, and then runs its argument
-     */
-    public PurgeHorizon(
-            NodeEnvironment environment,
-            DiskSpaceReserve reserve,
-            NodeId self,
-            String directory,
-            Horizon atStart,
-            Consumer<Runnable> writeClockFile) {
-        this.writeClockFile = writeClockFile;
+    public PurgeHorizon(NodeId self, HorizonFile file) {
         this.self = self;
-        own = atStart;
-        durable = atStart;
-        covered = atStart;
-        highest = atStart;
-        ChecksummedFile file = file(environment.disk(), directory);
-        fileWriter =
-                new StateFileWriter(
-                        environment,
-                        reserve,
-                        body -> write(file, body, reserve),
-                        () -> encode(covered));
+        this.file = file;
+        highest = file.own();
     }
 
-    // ---- the file
-
-    public static ChecksummedFile file(Disk disk, String directory) {
-        return new ChecksummedFile(disk, directory, NAME, MAGIC);
-    }
-
-    /** Whether a folder has the file. Folders of older releases do not. */
-    public static boolean isIn(Disk disk, String directory) {
-        try {
-            return disk.exists(file(disk, directory).path());
-        } catch (IOException unreadable) {
-            return false;
-        }
-    }
-
-    public static byte[] encode(Horizon horizon) {
-        return ByteBuffer.allocate(BYTES)
-                .putLong(horizon.consented())
-                .putLong(horizon.removed())
-                .array();
-    }
-
-    public static @Nullable Horizon decode(byte[] body) {
-        ByteBuffer in = ByteBuffer.wrap(body);
-        return body.length == BYTES ? new Horizon(in.getLong(), in.getLong()) : null;
-    }
-
-    /**
-     * Another program may have taken the reserve, and no member can remove without this consent.
-     */
-    private static void write(ChecksummedFile file, byte[] body, DiskSpaceReserve reserve)
-            throws IOException {
-        try {
-            file.write(body);
-        } catch (DiskFullException full) {
-            if (reserve.exists() || !file.disk().exists(file.path())) {
-                throw full;
-            }
-            file.overwrite(body);
-        }
-    }
-
-    /**
-     * Runs {@code done} once the own horizon is on disk. A new consent is written after the clock
-     * file, because a start takes a consent that is later than this file for the sign of a backup.
-     */
+    /** Runs {@code done} once the own horizon is on disk. */
     public void whenDurable(Runnable done) {
-        Horizon current = own;
-        if (current.equals(durable)) {
-            done.run();
-        } else if (current.consented() > covered.consented()) {
-            writeClockFile.accept(() -> writeCovered(current, done));
-        } else {
-            writeCovered(current, done);
-        }
-    }
-
-    private void writeCovered(Horizon horizon, Runnable done) {
-        Horizon written = covered.max(horizon);
-        covered = written;
-        fileWriter.write(() -> {
-            durable = written;
-            done.run();
-        });
+        file.whenDurable(done);
     }
 
     // ---- what is known
 
     public Horizon own() {
-        return own;
+        return file.own();
     }
 
     public Horizon highest() {
@@ -162,7 +62,7 @@ public final class PurgeHorizon {
 
     /** Returns the horizon of a member; null before its first message, and for an older release. */
     public @Nullable Horizon of(NodeId member) {
-        return member.equals(self) ? own : peers.get(member);
+        return member.equals(self) ? own() : peers.get(member);
     }
 
     /** Whether a message of a member has arrived, with or without a horizon. */
@@ -175,19 +75,11 @@ public final class PurgeHorizon {
      * assumed if such a release has used this node's folder.
      */
     public boolean mayRunOlderRelease(NodeId member) {
-        return hasMessageFrom(member) ? of(member) == null : !own.isKnown();
-    }
-
-    /**
-     * Returns the time that the clock file must have reached, or else the next start takes the
-     * folder for a backup. A clock that is minutes behind does not reach it.
-     */
-    public long minAliveMillis() {
-        return own.consented() + ClockFile.MARGIN_MILLIS;
+        return hasMessageFrom(member) ? of(member) == null : !own().isKnown();
     }
 
     public boolean isBehind() {
-        return own.consented() < highest.removed();
+        return own().consented() < highest.removed();
     }
 
     /**
@@ -224,7 +116,7 @@ public final class PurgeHorizon {
 
     /** Records the horizon in a message of a member. */
     public void observe(NodeId member, @Nullable Horizon reported) {
-        if (reported != null && reported.removed() > own.consented() && !isBehind()) {
+        if (reported != null && reported.removed() > own().consented() && !isBehind()) {
             doubted.put(member, reported);
             peers.remove(member);
         } else {
@@ -253,27 +145,26 @@ public final class PurgeHorizon {
 
     /** Consents to all removals up to a time. */
     public void consentTo(long millis) {
-        if (millis > own.consented()) {
-            set(new Horizon(millis, own.removed()));
+        if (millis > own().consented()) {
+            set(new Horizon(millis, own().removed()));
         }
     }
 
     /** Reports a removal from now on; 0 stands for none. */
     public void recordRemoval(long millis) {
-        if (millis > Math.max(0, own.removed())) {
-            set(new Horizon(own.consented(), millis));
+        if (millis > Math.max(0, own().removed())) {
+            set(new Horizon(own().consented(), millis));
         }
     }
 
     /** Records that no removal of an older release has to be covered for this folder. */
     public void markKnown() {
-        set(new Horizon(own.consented(), Math.max(0, own.removed())));
+        set(new Horizon(own().consented(), Math.max(0, own().removed())));
     }
 
     private void set(Horizon next) {
-        own = next;
         raiseHighest(next);
-        whenDurable(() -> {});
+        file.save(next);
     }
 
     private void raiseHighest(Horizon other) {

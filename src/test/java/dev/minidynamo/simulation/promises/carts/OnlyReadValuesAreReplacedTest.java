@@ -326,6 +326,7 @@ class OnlyReadValuesAreReplacedTest {
         Replica ahead =
                 new Replica(
                         real.store(),
+                        real.horizon(),
                         real.hints(),
                         real.catchUp()::mayAnswer,
                         real.catchUp()::mayAnswer,

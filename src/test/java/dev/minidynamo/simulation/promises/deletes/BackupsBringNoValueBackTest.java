@@ -138,7 +138,7 @@ class BackupsBringNoValueBackTest {
         story.waitFor(seconds(20));
 
         assertThat(story.get(N2, KEY, r(2, STRICT)))
-                .as("with %s", story.node(N3).store().horizon().own())
+                .as("with %s", story.node(N3).horizon().own())
                 .isMissing();
     }
 }

@@ -262,7 +262,7 @@ class EarlyRemovalConditionsTest {
         Cell.Live late = valueOfNow();
         loseWritesTo(third);
         story.delete(second, KEY, w(2));
-        story.waitUntil(() -> story.node(third).store().horizon().own().consented() > 0, ALL_TURNS);
+        story.waitUntil(() -> story.node(third).horizon().own().consented() > 0, ALL_TURNS);
 
         story.plant(third, KEY, late);
 

@@ -153,11 +153,10 @@ class DisplacedValuesAreSetAsideTest {
         for (; crashed; operations++) {
             real.killFor(N1, 0);
             real.replaceFolder(N1, before);
-            real.waitUntil(
-                    () -> real.isUp(N1) && real.node(N1).store().horizon().isBehind(), seconds(10));
+            real.waitUntil(() -> real.isUp(N1) && real.node(N1).horizon().isBehind(), seconds(10));
             real.disk(N1).crashAtOperation(real.disk(N1).operations() + operations);
             real.happens(
-                    () -> real.node(N1) == null || !real.node(N1).store().horizon().isBehind(),
+                    () -> real.node(N1) == null || !real.node(N1).horizon().isBehind(),
                     seconds(10));
             crashed = real.node(N1) == null;
             assertThatTheFolderHasAll();

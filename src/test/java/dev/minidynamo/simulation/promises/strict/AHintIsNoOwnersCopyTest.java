@@ -39,6 +39,7 @@ class AHintIsNoOwnersCopyTest {
         Replica replica =
                 new Replica(
                         real.store(),
+                        real.horizon(),
                         real.hints(),
                         real.catchUp()::mayAnswer,
                         _ -> may,

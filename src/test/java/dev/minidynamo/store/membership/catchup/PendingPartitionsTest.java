@@ -174,7 +174,7 @@ class PendingPartitionsTest {
             story.node(N1).catchUp().ringChanged(before, false);
         }
         story.waitFor(seconds(1));
-        assertThat(story.node(N1).store().completePartitions().known().stream())
+        assertThat(story.node(N1).store().files().completePartitions().known().stream())
                 .isNotEmpty()
                 .allMatch(p -> story.node(N1).ring().preferenceList(p).isOwner(id(N1)));
     }

@@ -83,7 +83,7 @@ class OfflineFolderReaderTest {
         StoreFixture fixture = new StoreFixture(1).open();
         fixture.fill(500, 1);
         setAside(fixture, new KeyCell(key("old"), live(1, "aside")));
-        fixture.store().clockFile().setSynchronised(true, () -> {});
+        fixture.store().files().clock().setSynchronised(true, () -> {});
         fixture.loop.runFor(100);
         fixture.killProcess();
         return fixture;

@@ -25,7 +25,7 @@ class CompletePartitionsFileTest {
     }
 
     private BitSet known() {
-        return fixture.store().completePartitions().known();
+        return fixture.store().files().completePartitions().known();
     }
 
     private void reopen() {
@@ -41,11 +41,11 @@ class CompletePartitionsFileTest {
     @Test
     void contentReportedAsDurableSurvivesAPowerLoss() {
         boolean[] durable = {false};
-        fixture.store().completePartitions().replace(of(1, 500), () -> durable[0] = true);
+        fixture.store().files().completePartitions().replace(of(1, 500), () -> durable[0] = true);
         assertThat(fixture.loop.runUntil(() -> durable[0], 1_000)).isTrue();
         reopen();
         assertThat(known()).isEqualTo(of(1, 500));
-        fixture.store().completePartitions().add(of(16_383));
+        fixture.store().files().completePartitions().add(of(16_383));
         fixture.loop.runFor(1_500);
         reopen();
         assertThat(known()).isEqualTo(of(1, 500, 16_383));
@@ -56,7 +56,7 @@ class CompletePartitionsFileTest {
     void onAFullDiskItIsWrittenLater() {
         boolean[] durable = {false};
         fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
-        fixture.store().completePartitions().replace(of(3), () -> durable[0] = true);
+        fixture.store().files().completePartitions().replace(of(3), () -> durable[0] = true);
         fixture.loop.runFor(10_000);
         assertThat(durable[0]).isFalse();
         fixture.disk.setCapacityBytes(Long.MAX_VALUE);
@@ -68,7 +68,7 @@ class CompletePartitionsFileTest {
     @Test
     @DisplayName("P11: of a damaged file nothing is believed, and the bytes are kept aside")
     void aDamagedFileIsIgnored() {
-        fixture.store().completePartitions().replace(of(1, 500), () -> {});
+        fixture.store().files().completePartitions().replace(of(1, 500), () -> {});
         fixture.loop.runFor(100);
         byte[] whole = fixture.disk.file("kv/complete").bytes();
         SimRandom random = new SimRandom(3);

@@ -38,7 +38,7 @@ class LostHorizonTest {
                 fixture.killProcess();
             }
 
-            assertThat(fixture.open().store().horizon().own())
+            assertThat(fixture.open().store().files().horizon().own())
                     .as("after %d operations", operations)
                     .isEqualTo(Horizon.LOST);
         }
@@ -50,6 +50,6 @@ class LostHorizonTest {
         fixture.disk.file("kv/horizon").flipBit(100);
         fixture.open().killProcess();
 
-        assertThat(fixture.open().store().horizon().own()).isEqualTo(Horizon.LOST);
+        assertThat(fixture.open().store().files().horizon().own()).isEqualTo(Horizon.LOST);
     }
 }

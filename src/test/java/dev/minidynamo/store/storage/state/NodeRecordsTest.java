@@ -25,20 +25,20 @@ class NodeRecordsTest {
     @DisplayName(
             "P13: a blank directory draws an incarnation, and is blank until it has synchronised")
     void aRestartKeepsTheIncarnationAndALostDiskDrawsAnother() {
-        assertThat(fixture.store().clockFile().blank()).isTrue();
+        assertThat(fixture.store().files().clock().blank()).isTrue();
         int first = fixture.store().incarnation();
         fixture.losePower();
-        assertThat(fixture.open().store().clockFile().blank()).isTrue();
+        assertThat(fixture.open().store().files().clock().blank()).isTrue();
         assertThat(fixture.store().incarnation()).isEqualTo(first);
-        fixture.store().clockFile().setSynchronised(true, () -> {});
+        fixture.store().files().clock().setSynchronised(true, () -> {});
         fixture.loop.runFor(1000);
         fixture.losePower();
-        assertThat(fixture.open().store().clockFile().blank()).isFalse();
+        assertThat(fixture.open().store().files().clock().blank()).isFalse();
         fixture.process.end();
         fixture.disk.lose();
-        assertThat(fixture.open().store().clockFile().blank()).isTrue();
+        assertThat(fixture.open().store().files().clock().blank()).isTrue();
         assertThat(fixture.store().incarnation()).isNotEqualTo(first);
-        assertThat(fixture.store().clockFile().synchronised()).isFalse();
+        assertThat(fixture.store().files().clock().synchronised()).isFalse();
     }
 
     @Test
@@ -68,14 +68,14 @@ class NodeRecordsTest {
     @DisplayName("P8, P13: the clock's bound and the synchronised mark survive a power loss")
     void theClockRecordSurvivesAPowerLoss() {
         List<String> done = new ArrayList<>();
-        fixture.store().clockFile().persist(77, 88, () -> done.add("clock"));
-        fixture.store().clockFile().setSynchronised(true, () -> done.add("mark"));
+        fixture.store().files().clock().persist(77, 88, () -> done.add("clock"));
+        fixture.store().files().clock().setSynchronised(true, () -> done.add("mark"));
         fixture.loop.runUntil(() -> done.size() == 2, StoreFixture.MINUTE);
         fixture.losePower();
         fixture.open();
         assertThat(fixture.store().hlcFloor()).isEqualTo(77);
-        assertThat(fixture.store().clockFile().lastAliveMillis()).isEqualTo(88);
-        assertThat(fixture.store().clockFile().synchronised()).isTrue();
+        assertThat(fixture.store().files().clock().lastAliveMillis()).isEqualTo(88);
+        assertThat(fixture.store().files().clock().synchronised()).isTrue();
     }
 
     @Test
@@ -94,7 +94,8 @@ class NodeRecordsTest {
             long bound = version(1_000_000).timestamp();
             boolean[] durable = {false};
             own.store()
-                    .clockFile()
+                    .files()
+                    .clock()
                     .persist(bound, StoreFixture.START_MILLIS, () -> durable[0] = true);
             own.loop.runUntil(() -> durable[0], StoreFixture.MINUTE);
             own.losePower();

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.StringTokenizer;
 
 /** The file that lists the members which have said that they support conditional writes. */
-public final class ConditionSupporters {
+public final class SupportersFile {
 
     private static final int MAGIC = 0x4d444353; // MDCS
 
     private final StateFileWriter fileWriter;
     private List<NodeId> supporters;
 
-    public ConditionSupporters(
+    public SupportersFile(
             NodeEnvironment environment,
             DiskSpaceReserve reserve,
             String directory,
