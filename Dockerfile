@@ -51,13 +51,8 @@ COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./
 COPY --from=build /layers/application/ ./
 COPY --from=build /commands/ ./
-# Java's cache of loaded classes, which halves the work of a server's start. It is only valid with the same Java options.
-# Without -XX:-AOTAdapterCaching it would contain machine code for the processor of the build.
-RUN java -XX:ActiveProcessorCount=2 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
-        -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
-        -XX:AOTCacheOutput=/app/start.aot -Xlog:aot=error -Dends-when-up=true \
-        -jar /app/mini-dynamo.jar --id=n1 --listen=127.0.0.1:9001 --data-dir=/tmp/n1 \
-    && rm -r /tmp/n1
+# Java's cache of classes and method profiles, with which servers start faster, and nodes reach their speed sooner.
+RUN java -cp mini-dynamo.jar dev.minidynamo.cli.launch.ClassCacheRecorder mini-dynamo.jar start.aot
 RUN mkdir -m 0700 /data && chown 10001:10001 /data
 USER 10001:10001
 VOLUME /data

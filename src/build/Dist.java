@@ -33,6 +33,7 @@ void main(String[] arguments) throws Exception {
             "target/dist");
     if (System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/bin/bash"))) {
         addCommandCache();
+        addNodeCache();
     }
     run("tar", "-czf", "target/mini-dynamo.tar.gz", "-C", "target/dist", "mini-dynamo");
     if (Files.exists(Path.of("/usr/bin/dpkg-deb"))) {
@@ -83,6 +84,18 @@ void addCommandCache() throws IOException, InterruptedException {
     install("with-cache", commands);
 }
 
+/** Trains the package's own Java, so that even the first cluster has a cache. */
+void addNodeCache() throws IOException, InterruptedException {
+    Path jar = PACKAGE.resolve("lib/app/mini-dynamo.jar");
+    Files.setLastModifiedTime(jar, FileTime.from(FILE_TIME_SECONDS, TimeUnit.SECONDS));
+    run(
+            PACKAGE.resolve("lib/runtime/bin/java").toString(),
+            "-cp",
+            PACKAGE.resolve("lib/commands/mini-dynamo.jar").toString(),
+            "dev.minidynamo.cli.launch.ClassCacheRecorder",
+            jar.toString());
+}
+
 /** A download of the sources may have lost the permissions of a script. */
 void install(String script, Path folder) throws IOException {
     Path copy = Files.copy(Path.of("src/build", script), folder.resolve(script));
@@ -108,6 +121,8 @@ void run(String... command) throws IOException, InterruptedException {
     program.environment()
             .put("DPKG_DEB_COMPRESSOR_TYPE", "gzip"); // most of it is compressed already
     program.environment().put("SOURCE_DATE_EPOCH", String.valueOf(FILE_TIME_SECONDS));
+    program.environment()
+            .put("XDG_CACHE_HOME", Path.of("target/dist/cache").toAbsolutePath().toString());
     if (program.start().waitFor() != 0) {
         throw new IOException("failed: " + String.join(" ", command));
     }

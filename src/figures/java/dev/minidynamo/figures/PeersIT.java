@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.cli.launch.CachedProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.figures.PeerLoad.Speed;
 import dev.minidynamo.system.support.KeyFile;
@@ -15,6 +16,7 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +49,8 @@ class PeersIT {
     private static final int ETCD_TRANSACTION = 128;
     private static final int CONDITIONAL_CLIENTS = 32;
 
-    /** After the first start of a version, its classes are recorded in the background. */
-    private static final Duration FIRST_START = Duration.ofSeconds(15);
+    /** The first minute is measured in periods of this length. */
+    private static final int PERIOD_SECONDS = 10;
 
     @TempDir private Path folder;
 
@@ -87,6 +89,12 @@ class PeersIT {
 
     private static final Medians MEDIANS = new Medians();
 
+    /** No cluster is to train its cache in the background of a measurement. */
+    @BeforeAll
+    static void createTheClassCache() {
+        CachedProgram.options();
+    }
+
     @AfterAll
     static void printMedians() {
         MEDIANS.print();
@@ -115,6 +123,31 @@ class PeersIT {
                 store.report(stores.getFirst());
             }
         }
+    }
+
+    @RepeatedTest(ROUNDS)
+    void newClustersTakeWritesInTheirFirstMinute() throws Exception {
+        List<Double> ours = firstMinute(this::miniDynamo);
+        List<Double> etcd = firstMinute(this::etcd);
+        compare("time from the start to the first write in s", ours.getFirst(), etcd.getFirst());
+        for (int period = 1; period < ours.size(); period++) {
+            compare(
+                    "writes per second until second " + period * PERIOD_SECONDS,
+                    ours.get(period),
+                    etcd.get(period));
+        }
+    }
+
+    /** Returns the seconds of the start, and then the rate of each period. */
+    private List<Double> firstMinute(Callable<Store> start) throws Exception {
+        long began = System.nanoTime();
+        PeerLoad load = start.call().load;
+        List<Double> figures = new ArrayList<>(List.of((System.nanoTime() - began) / 1e9));
+        for (int second = 0; second < 60; second += PERIOD_SECONDS) {
+            figures.add(load.measure(true, PERIOD_SECONDS).perSecond());
+        }
+        stopAll();
+        return figures;
     }
 
     @Test
@@ -205,7 +238,6 @@ class PeersIT {
         double etcdExport = (System.nanoTime() - stored) / 1e9;
         stopAll();
         String ours = "http://" + HOST + ":" + miniDynamo().load.ports().getFirst();
-        Thread.sleep(FIRST_START);
         report("import", file.importTo(ours), (stored - start) / 1e9);
         report("export", file.exportFrom(ours), etcdExport);
     }

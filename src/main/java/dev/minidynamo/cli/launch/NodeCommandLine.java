@@ -2,10 +2,10 @@ package dev.minidynamo.cli.launch;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import dev.minidynamo.cli.launch.ClassCacheRecorder.Content;
 import dev.minidynamo.server.config.OperatingSystem;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.unit.DataSize;
 
@@ -28,8 +28,6 @@ import java.util.regex.Pattern;
  * and this process would control only the launcher.
  */
 public final class NodeCommandLine {
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
 
     /** With fewer, the background threads of G1 would compete with the requests. */
     private static final int MANY_PROCESSORS = 8;
@@ -59,11 +57,18 @@ public final class NodeCommandLine {
     private static final List<String> LESS_INLINING =
             List.of("-XX:FreqInlineSize=150", "-XX:InlineSmallCode=1000");
 
+    /**
+     * With a profile from the {@link JvmClassCache}, Java would optimise a method after 2,048
+     * calls, and so most of them at once. With eight times as many, it begins with the busiest, and
+     * leaves more time to the start and to the first requests.
+     */
+    private static final List<String> BUSIEST_FIRST =
+            List.of("-XX:Tier2InvokeNotifyFreqLog=14", "-XX:Tier2BackedgeNotifyFreqLog=18");
+
     /** Options that a child inherits; the container image and spring-boot:run set them. */
     private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
 
-    private static final List<String> OPTIONS =
-            ManagementFactory.getRuntimeMXBean().getInputArguments();
+    static final List<String> OPTIONS = ManagementFactory.getRuntimeMXBean().getInputArguments();
     private static final InheritedSystemProperties PROPERTIES =
             new InheritedSystemProperties(OPTIONS);
 
@@ -78,8 +83,13 @@ public final class NodeCommandLine {
         command.add(java());
         command.addAll(PROPERTIES.arguments());
         command.addAll(jvmFlags(heap, Runtime.getRuntime().availableProcessors()));
+        command.addAll(BUSIEST_FIRST);
         OPTIONS.stream()
                 .filter(option -> INHERITED.matcher(option).lookingAt())
+
+                // The cache of this copy would not suit a node of a newer version.
+                .filter(option ->
+                        !UnpackedProgramLoader.runsFromCopy() || !option.startsWith("-XX:AOTCache"))
                 .forEach(command::add);
         command.addAll(
                 program(
@@ -102,7 +112,13 @@ public final class NodeCommandLine {
     public static void createClassCacheLater() {
         Path jar = LAST_COMPLETE.get(UnpackedProgramLoader.originalClassPath());
         if (jar != null) {
-            new JvmClassCache(jar).createLater();
+            // Profiles serve only the optimising compiler. The classes come first, so that the
+            // first restart of a node need not wait for the whole training.
+            ClassCacheRecorder.recordLater(
+                    jar,
+                    OPTIONS.contains("-XX:TieredStopAtLevel=1")
+                            ? List.of(Content.CLASSES)
+                            : List.of(Content.CLASSES, Content.PROFILES));
         }
     }
 
@@ -137,13 +153,15 @@ public final class NodeCommandLine {
                 boolean deleted = isJar(own) && !Files.exists(Path.of(own));
                 return withoutCache(deleted ? original : own);
             }
-            LOG.warn(
-                    "The program is incomplete, as after a failed build, or cannot be unpacked. The"
-                            + " node starts from the last complete one.");
+            // A static logger would start Logback before RelaunchWithCache replaces the process.
+            LoggerFactory.getLogger(NodeCommandLine.class)
+                    .warn(
+                            "The program is incomplete, as after a failed build, or cannot be"
+                                    + " unpacked. The node starts from the last complete one.");
         }
         LAST_COMPLETE.put(original, jar);
         UnpackedProgramCache.keep(jar);
-        List<String> options = new ArrayList<>(new JvmClassCache(jar).options());
+        List<String> options = new ArrayList<>(JvmClassCache.bestOptions(jar));
         options.addAll(List.of("-jar", jar.toString()));
         return options;
     }
@@ -183,7 +201,7 @@ public final class NodeCommandLine {
     }
 
     /** Returns the garbage collector. With few processors, the serial one is cheapest. */
-    static String collector(int processors) {
+    private static String collector(int processors) {
         return processors < MANY_PROCESSORS ? "-XX:+UseSerialGC" : "-XX:+UseG1GC";
     }
 }

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -231,6 +232,18 @@ final class ProgramUnpacker implements Closeable {
             for (Map.Entry<String, Content> entry : classes.entrySet()) {
                 jar.putNextEntry(new JarEntry(entry.getKey()));
                 entry.getValue().writeTo(jar);
+            }
+        }
+        if (packed != null) {
+            setTimes(folder, Files.getLastModifiedTime(Path.of(packed.getName())));
+        }
+    }
+
+    /** Java compares the times of the jars with those in a cache, which may come with a package. */
+    private static void setTimes(Path folder, FileTime time) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, time);
             }
         }
     }

@@ -22,7 +22,7 @@ public final class UnpackedProgramLoader {
     private static final String CLASS_PATH = "java.class.path";
 
     /** The system property with the original class path, if this process runs from a copy. */
-    private static final String ORIGINAL = "original-class-path";
+    static final String ORIGINAL = "original-class-path";
 
     private static final Set<String> SERVER_COMMANDS = Set.of("agent", "console", "simulate");
     private static final Set<String> HELP_FLAGS = Set.of("-h", "--help", "-V", "--version");
@@ -30,12 +30,17 @@ public final class UnpackedProgramLoader {
     private UnpackedProgramLoader() {}
 
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
-        Path jar =
-                startsServer(args) ? UnpackedProgramCache.unpackedJar(originalClassPath()) : null;
+        Path jar = startsServer(args) ? UnpackedProgramCache.unpackedJar(classPath()) : null;
+        if (jar != null && !OptimisingCompilerSwitch.isNeededBy(args)) {
+            RelaunchWithCache.attempt(jar, args);
+        }
         ClassLoader classes =
                 jar == null ? UnpackedProgramLoader.class.getClassLoader() : switchTo(jar);
         if (startsServer(args)) {
             keepJarsOpen(classes);
+        }
+        if (runsFromCopy()) {
+            UnpackedProgramCache.keep(Path.of(classPath()));
         }
         Thread.currentThread().setContextClassLoader(classes);
         Class.forName(APPLICATION, true, classes)
@@ -50,6 +55,10 @@ public final class UnpackedProgramLoader {
                         || SERVER_COMMANDS.contains(args[0]));
     }
 
+    static boolean runsFromCopy() {
+        return System.getProperty(ORIGINAL) != null;
+    }
+
     /** Returns the class path with which this process was started. */
     static String originalClassPath() {
         return System.getProperty(ORIGINAL, System.getProperty(CLASS_PATH));
@@ -62,7 +71,6 @@ public final class UnpackedProgramLoader {
 
     /** Makes the unpacked jar the class path of this process, and returns its class loader. */
     private static ClassLoader switchTo(Path jar) throws IOException {
-        UnpackedProgramCache.keep(jar);
         System.setProperty(ORIGINAL, classPath());
         System.setProperty(CLASS_PATH, jar.toString()); // libraries read it
         // Spring Boot's URL handlers would still load classes from the original jar.

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -80,10 +79,6 @@ public final class MainCommand extends AbstractServerCommand {
                     BenchCommand.class,
                     AutoComplete.GenerateCompletion.class);
 
-    /** The arguments that start a node or the lessons alone. */
-    private static final Pattern NEEDS_OPTIMISING_COMPILER =
-            Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
-
     /** The Spring application of the dashboard. */
     final Class<?> dashboard;
 
@@ -101,10 +96,6 @@ public final class MainCommand extends AbstractServerCommand {
                 TimeLimitedHttpClient.shutdownAll();
             }
             System.exit(status);
-        } else if (Boolean.getBoolean("ends-when-up")) {
-            // JvmClassCache and the Dockerfile set this. At the exit, Java lists the loaded
-            // classes.
-            System.exit(0);
         }
     }
 
@@ -124,7 +115,7 @@ public final class MainCommand extends AbstractServerCommand {
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
-            if (Stream.of(args).noneMatch(NEEDS_OPTIMISING_COMPILER.asMatchPredicate())) {
+            if (!OptimisingCompilerSwitch.isNeededBy(args)) {
                 OptimisingCompilerSwitch.disable();
             }
         } else if (mostlyWaitsForNodes(args)) {

@@ -21,13 +21,15 @@ import java.util.stream.Stream;
  * each node reads a pipe as its standard input and exits when the pipe closes. This works on every
  * system.
  */
-class OsProcessOperations {
+public class OsProcessOperations {
 
     /**
      * The shell. Its built-in {@code kill} is used, because small container images have no {@code
      * kill} program.
      */
     private static final Path SHELL = Path.of("/bin/sh");
+
+    private static final Path NICE = Path.of("/usr/bin/nice");
 
     /**
      * The prefix for the command of each node. With {@code setpriv}, the kernel kills the node when
@@ -48,6 +50,21 @@ class OsProcessOperations {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /**
+     * Returns the prefix for a command that is to use only idle processors. On Linux, the command
+     * ends with the thread that starts it. Linux may share the processors between sessions first,
+     * and each node has its own, so the command's session gets the lowest priority too.
+     */
+    public static List<String> backgroundPrefix() {
+        if (!Files.isExecutable(NICE)) {
+            return List.of();
+        }
+        List<String> nice = List.of(NICE.toString(), "-n", "19");
+        String lowerSession = "echo 19 2>/dev/null >/proc/self/autogroup; exec \"$@\"";
+        List<String> shell = List.of(SHELL.toString(), "-c", lowerSession, "sh");
+        return diesWithParent() ? concat(DIES_WITH_PARENT, concat(shell, nice)) : nice;
     }
 
     private static List<String> concat(List<String> prefix, List<String> command) {

@@ -1,11 +1,16 @@
 package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -15,12 +20,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 class JvmClassCacheIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
     void aNodeLoadsItsClassesFromTheCacheInAnyFolderAndWithAnotherHeap(@TempDir Path elsewhere)
@@ -58,48 +70,151 @@ class JvmClassCacheIT {
 
     @Test
     void aHarmlessOptionInTheEnvironmentKeepsTheCache() {
-        JvmClassCache cache = new JvmClassCache(Path.of(CachedProgram.options().getLast()));
+        JvmClassCache cache = trainedCache();
 
         assertThat(cache.isAccepted(Map.of("JAVA_TOOL_OPTIONS", "-Duser.timezone=UTC"))).isTrue();
     }
 
     @Test
-    void aDamagedCacheIsLeftOutAndCreatedAgain(@TempDir Path folder) throws Exception {
-        JvmClassCache cache;
-        try (ProgramUnpacker files = ProgramUnpacker.read(RealProcess.jar().toString())) {
-            Path program = UnpackedProgramCache.open(folder).unpack(files);
-            cache = new JvmClassCache(program.resolve(ProgramUnpacker.JAR));
+    void theTrainingHasCompiledTheCodeOfEachKindOfRequest() throws IOException {
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "-XX:+UnlockDiagnosticVMOptions",
+                                "-XX:+AOTPrintTrainingInfo",
+                                "-XX:+PrintSharedArchiveAndExit"));
+        arguments.addAll(CachedProgram.options());
+        Pattern compilation = Pattern.compile("^  C dev/minidynamo/[\\w/]+/(\\w+)");
+
+        Set<String> classes =
+                ClassCacheRecorder.java(arguments)
+                        .start()
+                        .inputReader()
+                        .lines()
+                        .map(compilation::matcher)
+                        .filter(Matcher::lookingAt)
+                        .map(match -> match.group(1))
+                        .collect(Collectors.toSet());
+
+        assertThat(classes)
+                .contains(
+                        "Put",
+                        "Get",
+                        "BatchOperation",
+                        "ListRound",
+                        "StrictRounds",
+                        "ReplicationController");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theDashboardGetsTheCacheAndKeepsItsProcess(@TempDir Path folder) throws IOException {
+        String cache = trainedCache().file().toString();
+        RealProcess dashboard = startAsUsersDo(folder, Map.of());
+        try {
+            ProcessHandle node = child(dashboard, "--id=n1");
+
+            assertThat(proc(dashboard.handle(), "maps")).contains(cache);
+            assertThat(proc(node, "maps")).contains(cache);
+            assertThat(proc(node, "cmdline"))
+                    .containsOnlyOnce("-XX:AOTCache=")
+                    .doesNotContain("quick-only", "\0@");
+        } finally {
+            dashboard.terminate();
         }
-        copyExistingCache(cache);
-        assertThat(cache.isAccepted(Map.of())).isTrue();
+        assertThat(dashboard.exitStatus()).isEqualTo(143);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClusterStartsWithADamagedCacheAndTrainsUntilItEnds(@TempDir Path folder)
+            throws IOException {
+        JvmClassCache cache = copyOfCache(folder.resolve("mini-dynamo"));
+        assertThat(cache.isUsable())
+                .as("a copy of the program accepts the cache, as in a package")
+                .isTrue();
         try (FileChannel file = FileChannel.open(cache.file(), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.allocate(4 << 20), file.size() / 3);
         }
-        List<String> program = new ArrayList<>(cache.options());
-        program.addAll(List.of("-jar", cache.jar().toString()));
-        List<String> flags =
-                NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors());
 
-        RealProcess java =
-                RealProcess.start(
-                        flags, program, List.of("--version"), Map.of(), folder.resolve("log"));
-        assertThat(java.exitStatus()).isZero();
-        assertThat(cache.isAccepted(Map.of())).isFalse();
+        RealProcess dashboard = startAsUsersDo(folder, Map.of("XDG_CACHE_HOME", folder.toString()));
+        ProcessHandle training;
+        try {
+            assertThat(proc(child(dashboard, "--id=n1"), "cmdline")).doesNotContain("AOTCache");
+            training = child(dashboard, "-XX:AOTMode=record");
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            proc(training, "stat").split(" ")[18].equals("19")); // its niceness
+        } finally {
+            dashboard.kill();
+        }
+        await().atMost(TIMEOUT).until(() -> training.info().command().isEmpty());
+        assertThat(cache.jar().resolveSibling("training/data/n3"))
+                .as("the training was ended early")
+                .doesNotExist();
 
-        cache.create();
-        assertThat(cache.isAccepted(Map.of())).isTrue();
+        new ClassCacheRecorder(List.of())
+                .recordIfMissing(cache.jar(), ClassCacheRecorder.Content.CLASSES);
+        assertThat(JvmClassCache.withoutProfiles(cache.jar()).isUsable()).isTrue();
+        assertThat(JvmClassCache.bestOptions(cache.jar()).getFirst()).contains("classes-");
+        assertThat(cache.jar().resolveSibling("training")).doesNotExist();
     }
 
-    /** Saves the creation of a cache. Java accepts the copy if the jars have the same times. */
-    private static void copyExistingCache(JvmClassCache to) throws IOException {
-        JvmClassCache from = new JvmClassCache(Path.of(CachedProgram.options().getLast()));
-        Files.copy(from.file(), to.file());
-        Path folder = to.jar().getParent();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                Path original = from.jar().resolveSibling(folder.relativize(jar));
-                Files.setLastModifiedTime(jar, Files.getLastModifiedTime(original));
-            }
+    private static JvmClassCache trainedCache() {
+        return JvmClassCache.withProfiles(Path.of(CachedProgram.options().getLast()));
+    }
+
+    private static JvmClassCache copyOfCache(Path root) throws IOException {
+        Path packed = Files.copy(RealProcess.jar(), root.resolveSibling("packed.jar"));
+        Files.setLastModifiedTime(packed, Files.getLastModifiedTime(trainedCache().jar()));
+        try (ProgramUnpacker files = ProgramUnpacker.read(packed.toString())) {
+            Path program = UnpackedProgramCache.open(root).unpack(files);
+            JvmClassCache copy = JvmClassCache.withProfiles(program.resolve(ProgramUnpacker.JAR));
+            copy.replaceWith(Files.copy(trainedCache().file(), program.resolve("copy")));
+            return copy;
         }
+    }
+
+    /** Starts a cluster of one node from the jar, without options for Java. */
+    private static RealProcess startAsUsersDo(Path folder, Map<String, String> environment)
+            throws IOException {
+        List<Integer> ports = RealFolder.freePorts(2);
+        Path config =
+                Files.writeString(
+                        folder.resolve("nodes.json"),
+                        new ClusterPlan(1).nodesJson(Map.of("n1", ports.getFirst())));
+        Path log = folder.resolve("log");
+        RealProcess dashboard =
+                RealProcess.start(
+                        List.of(),
+                        List.of(
+                                "--config=" + config,
+                                "--data-dir=" + folder.resolve("data"),
+                                "--listen=127.0.0.1:" + ports.getLast()),
+                        environment,
+                        log);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(log).content().contains("is up: 1 nodes"));
+        return dashboard;
+    }
+
+    private static ProcessHandle child(RealProcess parent, String argument) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () ->
+                                parent.handle()
+                                        .children()
+                                        .filter(child ->
+                                                child.info()
+                                                        .commandLine()
+                                                        .orElse("")
+                                                        .contains(argument))
+                                        .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static String proc(ProcessHandle process, String file) throws IOException {
+        return Files.readString(Path.of("/proc/" + process.pid(), file));
     }
 }

@@ -52,7 +52,7 @@ class LauncherIT {
     @AfterEach
     void endTheLauncher() {
         if (launcher != null) {
-            launcher.destroyForcibly();
+            launcher.destroyForcibly().onExit().join();
         }
     }
 
@@ -90,7 +90,6 @@ class LauncherIT {
                 new ProcessBuilder(
                                 java,
                                 "-XX:TieredStopAtLevel=1",
-                                "-Dends-when-up=true",
                                 "-jar",
                                 jar.toString(),
                                 "--id=n1",
@@ -99,8 +98,12 @@ class LauncherIT {
                         .redirectErrorStream(true)
                         .start();
 
-        assertThat(output()).contains("Node n1 is up");
-        assertThat(exitStatus()).isZero();
+        assertThat(
+                        launcher.inputReader()
+                                .lines()
+                                .filter(line -> line.contains("Node n1 is up"))
+                                .findFirst())
+                .isPresent();
     }
 
     @Test

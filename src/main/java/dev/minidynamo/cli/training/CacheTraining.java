@@ -1,0 +1,110 @@
+package dev.minidynamo.cli.training;
+
+import dev.minidynamo.cli.launch.Launcher;
+import dev.minidynamo.cli.servers.MainCommand;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * The program that Java observes to create the {@code JvmClassCache}: three nodes and a dashboard,
+ * with clients that send them every kind of request. They all share this process, so that the code
+ * is compiled only once, but they call each other by HTTP like any cluster. Their files go into the
+ * working directory.
+ */
+public final class CacheTraining {
+
+    static final String HOST = "127.0.0.1";
+
+    private static final int NODES = 3;
+
+    /** Enough clients that the messages between nodes and the writes to disk are grouped. */
+    private static final int CLIENTS = 24;
+
+    private static final String NODES_JSON =
+            """
+            {"cluster": "training", "vnodes": 64, "n": 3, "r": 2, "w": 2, "siblings": ["cart/"],
+             "nodes": [{"id": "n1", "addr": "%1$s:%2$s"},
+                       {"id": "n2", "addr": "%1$s:%3$s"},
+                       {"id": "n3", "addr": "%1$s:%4$s"}]}
+            """;
+
+    private CacheTraining() {}
+
+    /** Takes the number of times that each client repeats its requests. */
+    public static void main(String[] args) throws Exception {
+        // The threads of the servers would keep a failed training alive.
+        Thread.currentThread()
+                .setUncaughtExceptionHandler((_, failure) -> {
+                    failure.printStackTrace();
+                    Runtime.getRuntime().halt(1);
+                });
+        List<Integer> ports = freePorts(NODES + 1);
+        Files.writeString(
+                Path.of("nodes.json"),
+                NODES_JSON.formatted(HOST, ports.get(0), ports.get(1), ports.get(2)));
+        for (int node = 1; node <= NODES; node++) {
+            Launcher.main(new String[] {"--id=n" + node, "--fault-injection"});
+        }
+        runClients(ports, Integer.parseInt(args[0]));
+        // It comes last, because a dashboard switches off the optimising compiler.
+        Launcher.main(new String[] {"console", "--listen=" + HOST + ":" + ports.getLast()});
+        try (TrainingClient browser = new TrainingClient(ports.getLast(), "browser")) {
+            browser.visit(
+                    "/?key=shared0", "/css/base.css", "/events/state", "/keys", "/kv/missing");
+        }
+        runCommands(ports.getFirst());
+        System.exit(0); // Java writes its observations at the exit
+    }
+
+    /** Only the classes of the commands matter, so their results are ignored. */
+    private static void runCommands(int port) {
+        for (String command :
+                List.of(
+                        "status",
+                        "put a v",
+                        "get a",
+                        "export --prefix=shared keys",
+                        "import keys")) {
+            String[] words = (command + " --url=" + HOST + ":" + port).split(" ");
+            MainCommand.commandLine(/* dashboard= */ Void.class, words).execute(words);
+        }
+    }
+
+    private static void runClients(List<Integer> ports, int rounds) throws Exception {
+        List<Callable<Boolean>> clients = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            int port = ports.get(i % NODES);
+            String name = "client" + i;
+            clients.add(() -> {
+                try (TrainingClient client = new TrainingClient(port, name)) {
+                    client.run(rounds);
+                    return true;
+                }
+            });
+        }
+        try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+            for (Future<Boolean> client : threads.invokeAll(clients)) {
+                client.get();
+            }
+        }
+    }
+
+    /** Holds each port while it chooses the others, so that they all differ. */
+    private static List<Integer> freePorts(int count) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
+            List<Integer> ports = count == 1 ? new ArrayList<>() : freePorts(count - 1);
+            ports.add(socket.getLocalPort());
+            return ports;
+        }
+    }
+}
