@@ -62,6 +62,8 @@ spec:
             - java
             - -XX:ActiveProcessorCount=2
             - -XX:AOTCache=/app/start.aot
+            - -XX:Tier2InvokeNotifyFreqLog=14
+            - -XX:Tier2BackedgeNotifyFreqLog=18
             - -XX:MaxRAMPercentage=50
             - -XX:+UseSerialGC
             - -XX:+UseCompactObjectHeaders

@@ -42,8 +42,8 @@ public final class ClassCacheRecorder {
 
         /**
          * Also lets a node optimise its busy methods without observing them first. A node compiles
-         * all that the training has compiled, so a longer training gains nothing, and ten times the
-         * usual thresholds leave out most code of the start.
+         * all that the training has compiled. So the training is short, and has ten times the usual
+         * thresholds, which leave out most code of the start.
          */
         PROFILES(
                 15,

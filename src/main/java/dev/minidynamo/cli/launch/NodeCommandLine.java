@@ -62,7 +62,7 @@ public final class NodeCommandLine {
      * calls, and so most of them at once. With eight times as many, it begins with the busiest, and
      * leaves more time to the start and to the first requests.
      */
-    private static final List<String> BUSIEST_FIRST =
+    static final List<String> BUSIEST_FIRST =
             List.of("-XX:Tier2InvokeNotifyFreqLog=14", "-XX:Tier2BackedgeNotifyFreqLog=18");
 
     /** Options that a child inherits; the container image and spring-boot:run set them. */

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Gives a dashboard or an agent the {@link JvmClassCache}, which halves the work of its start. Java
- * takes a cache only from its command line, so the process replaces itself by a new Java
- * (execv(3)). Unlike a child process, that one keeps the process id, the signals and the exit
- * status.
+ * Gives a server that was started with {@code java -jar} the {@link JvmClassCache}, which halves
+ * the work of its start. Java takes a cache only from its command line, so the process replaces
+ * itself by a new Java (execv(3)). Unlike a child process, that one keeps the process id, the
+ * signals and the exit status.
  *
  * <p>This is done only on Linux, and only if the user has given Java no options. Those could open a
  * port, hide a secret in a file, or not suit the cache.
@@ -46,8 +46,11 @@ final class RelaunchWithCache {
                 "-D" + UnpackedProgramLoader.ORIGINAL + "=" + UnpackedProgramLoader.classPath());
         command.addAll(cache);
         command.addAll(
+                OptimisingCompilerSwitch.isNeededBy(args)
+                        ? NodeCommandLine.BUSIEST_FIRST
+                        : List.of(OptimisingCompilerSwitch.OPTION));
+        command.addAll(
                 List.of(
-                        OptimisingCompilerSwitch.OPTION,
                         "-XX:+UseCompactObjectHeaders",
                         "-XX:MetaspaceSize=64m",
                         "--enable-native-access=ALL-UNNAMED",

@@ -31,7 +31,7 @@ public final class UnpackedProgramLoader {
 
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
         Path jar = startsServer(args) ? UnpackedProgramCache.unpackedJar(classPath()) : null;
-        if (jar != null && !OptimisingCompilerSwitch.isNeededBy(args)) {
+        if (jar != null) {
             RelaunchWithCache.attempt(jar, args);
         }
         ClassLoader classes =

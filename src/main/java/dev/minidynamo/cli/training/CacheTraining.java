@@ -30,14 +30,6 @@ public final class CacheTraining {
     /** Enough clients that the messages between nodes and the writes to disk are grouped. */
     private static final int CLIENTS = 24;
 
-    private static final String NODES_JSON =
-            """
-            {"cluster": "training", "vnodes": 64, "n": 3, "r": 2, "w": 2, "siblings": ["cart/"],
-             "nodes": [{"id": "n1", "addr": "%1$s:%2$s"},
-                       {"id": "n2", "addr": "%1$s:%3$s"},
-                       {"id": "n3", "addr": "%1$s:%4$s"}]}
-            """;
-
     private CacheTraining() {}
 
     /** Takes the number of times that each client repeats its requests. */
@@ -49,9 +41,15 @@ public final class CacheTraining {
                     Runtime.getRuntime().halt(1);
                 });
         List<Integer> ports = freePorts(NODES + 1);
-        Files.writeString(
-                Path.of("nodes.json"),
-                NODES_JSON.formatted(HOST, ports.get(0), ports.get(1), ports.get(2)));
+        String nodes =
+                """
+                {"cluster": "training", "vnodes": 64, "n": 3, "r": 2, "w": 2, "siblings": ["cart/"],
+                 "nodes": [{"id": "n1", "addr": "%1$s:%2$s"},
+                           {"id": "n2", "addr": "%1$s:%3$s"},
+                           {"id": "n3", "addr": "%1$s:%4$s"}]}
+                """
+                        .formatted(HOST, ports.get(0), ports.get(1), ports.get(2));
+        Files.writeString(Path.of("nodes.json"), nodes);
         for (int node = 1; node <= NODES; node++) {
             Launcher.main(new String[] {"--id=n" + node, "--fault-injection"});
         }
