@@ -50,7 +50,7 @@ public final class EventStreamHub {
     private record Message(String name, Object body, @Nullable Moment moment) {}
 
     /** Each open page holds a connection and a queue. */
-    static final int MAX_PAGES = 100;
+    public static final int MAX_PAGES = 100;
 
     /** Bounds the memory for a page that does not read. */
     static final int MAX_QUEUED_EVENTS = 256;
