@@ -1,6 +1,6 @@
 /**
- * Anti-entropy (Dynamo Anti-entropy:4.7): compares this replica with each other one in the
- * background, and answers their questions. The comparison itself is in {@code merkle}.
+ * Anti-entropy (Dynamo §4.7): compares this replica with each other one in the background, and
+ * answers their questions. The comparison itself is in {@code merkle}.
  */
 @NullMarked
 package dev.minidynamo.store.antientropy;

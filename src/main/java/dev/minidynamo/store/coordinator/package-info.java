@@ -1,6 +1,6 @@
 /**
- * The coordinator (Dynamo The coordinator:4.5): carries out the reads and writes of clients with
- * quorums of replicas.
+ * The coordinator (Dynamo §4.5): carries out the reads and writes of clients with quorums of
+ * replicas.
  *
  * <p>Begin with {@code Put} and {@code Get}, which {@code QuorumCoordinator} starts. Each of their
  * steps is a {@code ReadRound} or a {@code WriteRound}. {@code ReplicaSelector} chooses the nodes

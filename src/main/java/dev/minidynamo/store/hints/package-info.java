@@ -1,6 +1,6 @@
 /**
- * Hinted handoff (Dynamo handoff:4.6): keeps writes that a replica has missed, and delivers them
- * when it returns.
+ * Hinted handoff (Dynamo §4.6): keeps writes that a replica has missed, and delivers them when it
+ * returns.
  */
 @NullMarked
 package dev.minidynamo.store.hints;

@@ -1,4 +1,4 @@
-/** The basic values that all packages use: keys, node ids, versions, cells and the ring. */
+/** The basic values that all packages use: keys, node ids, versions, cells and members. */
 @NullMarked
 package dev.minidynamo.store.model;
 

@@ -1,6 +1,6 @@
 /**
- * The owners of a key, by consistent hashing (Dynamo of a key:4.2, of a key:4.3): tokens, vnodes,
- * the ring, and the preference list of a partition.
+ * The owners of a key, by consistent hashing (Dynamo §4.2, §4.3): tokens, vnodes, the ring, and the
+ * preference list of a partition.
  */
 @NullMarked
 package dev.minidynamo.store.ring;

@@ -1,5 +1,5 @@
 /**
- * The storage of one node (Dynamo one node:5): a log of cells on disk, with an index in memory.
+ * The storage of one node (Dynamo §5): a log of cells on disk, with an index in memory.
  *
  * <p>Begin with {@code WalStore}. {@code IndexedCellLog} joins the log (package {@code wal}) and
  * the {@code index}; it writes with {@code CellWriter}, reads with {@code CellReader}, and frees

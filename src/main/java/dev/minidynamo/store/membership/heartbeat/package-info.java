@@ -1,6 +1,6 @@
 /**
- * The failure detector (Dynamo detector:4.8.3): decides which peers are up, and estimates the time
- * by their clocks.
+ * The failure detector (Dynamo §4.8.3): decides which peers are up, and estimates the time by their
+ * clocks.
  */
 @NullMarked
 package dev.minidynamo.store.membership.heartbeat;
