@@ -138,4 +138,17 @@ class WaitingCostsLittleTest {
                                 story.clientOf(N1).awaitKey(MILK, null, WAIT, r(2)), millis(20)))
                 .isMissing();
     }
+
+    @Test
+    void theRepetitionsOfAListAreNotCounted() {
+        StoryRange range = StoryRange.ofPrefix("k/");
+        String tag = ReadState.of(story.list(N1, range, 100, r(2))).tag();
+        story.clientOf(N1).awaitList(range, tag, WAIT, r(2));
+        story.waitFor(seconds(12));
+
+        assertThat(lists).isGreaterThan(2);
+        assertThat(story.node(N1).coordinator().status().modes())
+                .extracting(CoordinatorStatus.ModeStatus::listed)
+                .containsOnly(2L, 0L);
+    }
 }

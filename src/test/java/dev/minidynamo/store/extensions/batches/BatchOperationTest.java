@@ -148,4 +148,41 @@ class BatchOperationTest {
         story.waitUntil(() -> large.ended, seconds(10));
         assertThat(large.lines.values()).allMatch(WriteOutcome.Written.class::isInstance);
     }
+
+    @Test
+    void aLineThatIsRepeatedIsCountedOnce() {
+        story.pauseFor(N2, minutes(1));
+        story.pauseFor(N3, minutes(1));
+        run(List.of(read(0)));
+        assertThat(story.node(N1).coordinator().status().modes())
+                .extracting(mode -> mode.unavailable())
+                .containsOnly(1L, 0L);
+    }
+
+    @Test
+    void aSingleRequestShrinksTheWindow() {
+        run(stores(80, 1));
+        int[] started = new int[1];
+        OperationWindow.Operation endless =
+                new OperationWindow.Operation() {
+                    @Override
+                    public long bytes() {
+                        return 0;
+                    }
+
+                    @Override
+                    public void start(Runnable end) {
+                        started[0]++;
+                    }
+                };
+        story.runAt(
+                N1,
+                node -> {
+                    node.extensions().favourSingleRequests();
+                    OperationWindow window = node.extensions().batches().window();
+                    IntStream.range(0, 300).forEach(_ -> window.newRequest().accept(endless));
+                });
+        story.waitFor(millis(10));
+        assertThat(started[0]).isEqualTo(256);
+    }
 }

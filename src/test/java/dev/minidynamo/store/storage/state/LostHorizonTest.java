@@ -52,4 +52,16 @@ class LostHorizonTest {
 
         assertThat(fixture.open().store().files().horizon().own()).isEqualTo(Horizon.LOST);
     }
+
+    @Test
+    void aCrashAfterAConsentDoesNotMakeTheFolderABackup() {
+        StoreFixture fixture = stoppedStore().open();
+        fixture.store().files().clock().persistAtLeast(StoreFixture.START_MILLIS, () -> {});
+        Horizon later = new Horizon(StoreFixture.START_MILLIS + 60 * StoreFixture.MINUTE, 0);
+        fixture.store().files().horizon().save(later);
+        fixture.loop.runFor(1000);
+        fixture.losePower();
+
+        assertThat(fixture.open().store().files().horizon().own()).isEqualTo(later);
+    }
 }
