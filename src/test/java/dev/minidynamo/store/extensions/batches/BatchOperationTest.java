@@ -14,12 +14,15 @@ import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.batches.BatchListener.Skip;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.Test;
 
@@ -151,8 +154,11 @@ class BatchOperationTest {
 
     @Test
     void aLineThatIsRepeatedIsCountedOnce() {
-        story.pauseFor(N2, minutes(1));
-        story.pauseFor(N3, minutes(1));
+        Reply busy = new Reply.Refused(Reply.Reason.OVERLOADED, "busy");
+        story.decideFates((_, request) ->
+                request instanceof Request.Read
+                        ? RequestFate.answeredWith(_ -> busy)
+                        : RequestFate.SENT);
         run(List.of(read(0)));
         assertThat(story.node(N1).coordinator().status().modes())
                 .extracting(mode -> mode.unavailable())
