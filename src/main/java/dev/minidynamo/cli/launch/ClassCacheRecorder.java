@@ -35,6 +35,9 @@ public final class ClassCacheRecorder {
     private static final List<String> FOR_ANY_PROCESSOR =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
+    /** A training takes less than half of this, and must not fill the disk of the real nodes. */
+    private static final long MIN_FREE_BYTES = 1L << 30;
+
     /** What a cache is to contain. */
     enum Content {
         /** Halves the work of a start, and is recorded quickly. */
@@ -112,6 +115,8 @@ public final class ClassCacheRecorder {
                                 StandardOpenOption.WRITE);
                 FileLock _ = lock.lock()) {
             if (profiles.isUsable() || JvmClassCache.ofPackage(jar).isUsable()) {
+                classes.delete(); // Windows refuses this while a node uses the file
+
                 return;
             }
             profiles.delete();
@@ -127,6 +132,7 @@ public final class ClassCacheRecorder {
     private void record(JvmClassCache cache, Content content) throws IOException {
         Path folder = cache.file().resolveSibling("training");
         FileSystemUtils.deleteRecursively(folder); // an interrupted training leaves it behind
+        requireSpace(folder.resolveSibling(".").toFile().getUsableSpace());
         Files.createDirectory(folder);
         try {
             String jar = cache.jar().toString();
@@ -145,11 +151,18 @@ public final class ClassCacheRecorder {
         }
     }
 
+    static void requireSpace(long freeBytes) throws IOException {
+        if (freeBytes < MIN_FREE_BYTES) {
+            throw new IOException("the training needs 1 GiB of free disk space");
+        }
+    }
+
     /** Runs one step, in a folder without the user's settings. */
     private void run(Path folder, Content content, String... arguments) throws IOException {
         List<String> all = new ArrayList<>(FOR_ANY_PROCESSOR);
         all.add("-XX:AOTConfiguration=observations");
         all.add("-Djava.io.tmpdir=" + folder);
+        all.add("-Dlauncher.pid=" + ProcessHandle.current().pid()); // see Launcher.endAfter
         all.addAll(List.of(content.options.split(" ")));
         all.addAll(List.of(arguments));
         Path log = folder.resolve("log");

@@ -88,7 +88,9 @@ final class TrainingClient implements AutoCloseable {
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
             response = connection.exchange(message);
         }
-        if (response.status() >= 400 && response.status() != 404 && response.status() != 412) {
+        boolean ordinary =
+                request.contains(" /kv/") && (response.status() == 404 || response.status() == 412);
+        if (response.status() >= 400 && !ordinary) {
             throw new IOException(request + " was refused with " + response.status());
         }
         return response;

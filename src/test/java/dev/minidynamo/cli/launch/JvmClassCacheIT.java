@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.system.support.ClusterPlan;
@@ -137,7 +138,14 @@ class JvmClassCacheIT {
             file.write(ByteBuffer.allocate(4 << 20), file.size() / 3);
         }
 
-        RealProcess dashboard = startAsUsersDo(folder, Map.of("XDG_CACHE_HOME", folder.toString()));
+        RealProcess dashboard =
+                startAsUsersDo(
+                        folder,
+                        Map.of(
+                                "XDG_CACHE_HOME",
+                                folder.toString(),
+                                "DYNAMO_SECRET",
+                                "secret-of-the-user"));
         ProcessHandle training;
         try {
             assertThat(proc(child(dashboard, "--id=n1"), "cmdline")).doesNotContain("AOTCache");
@@ -145,6 +153,7 @@ class JvmClassCacheIT {
             await().atMost(TIMEOUT)
                     .until(() ->
                             proc(training, "stat").split(" ")[18].equals("19")); // its niceness
+            assertThat(proc(training, "environ")).doesNotContain("DYNAMO_");
         } finally {
             dashboard.kill();
         }
@@ -160,6 +169,50 @@ class JvmClassCacheIT {
         assertThat(cache.jar().resolveSibling("training")).doesNotExist();
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClusterWithACacheOfClassesTrainsProfilesAndShowsNoOptionOfTheUser(@TempDir Path folder)
+            throws IOException {
+        JvmClassCache profiles = copyOfCache(folder.resolve("mini-dynamo"));
+        JvmClassCache.withoutProfiles(profiles.jar()).replaceWith(profiles.file());
+
+        RealProcess dashboard =
+                startAsUsersDo(
+                        folder,
+                        Map.of(
+                                "XDG_CACHE_HOME",
+                                folder.toString(),
+                                "JAVA_TOOL_OPTIONS",
+                                "-Dpassword=x"));
+        try {
+            assertThat(proc(dashboard.handle(), "cmdline")).doesNotContain("password");
+            ProcessHandle training = child(dashboard, "-XX:AOTMode=record");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(proc(training, "cmdline"))
+                                    .contains("CacheTraining")
+                                    .doesNotContain("-AOTRecordTraining"));
+        } finally {
+            dashboard.terminate();
+        }
+    }
+
+    @Test
+    void theCacheOfClassesIsDeletedOnceThereAreProfiles(@TempDir Path folder) throws IOException {
+        Path jar = copyOfCache(folder.resolve("mini-dynamo")).jar();
+        Path classes = Files.createFile(JvmClassCache.withoutProfiles(jar).file());
+
+        new ClassCacheRecorder(List.of()).recordIfMissing(jar, ClassCacheRecorder.Content.CLASSES);
+
+        assertThat(classes).doesNotExist();
+    }
+
+    @Test
+    void aNearlyFullDiskGetsNoTraining() {
+        assertThatThrownBy(() -> ClassCacheRecorder.requireSpace((1L << 30) - 1))
+                .hasMessageContaining("1 GiB");
+    }
+
     private static JvmClassCache trainedCache() {
         return JvmClassCache.withProfiles(Path.of(CachedProgram.options().getLast()));
     }
@@ -171,6 +224,8 @@ class JvmClassCacheIT {
             Path program = UnpackedProgramCache.open(root).unpack(files);
             JvmClassCache copy = JvmClassCache.withProfiles(program.resolve(ProgramUnpacker.JAR));
             copy.replaceWith(Files.copy(trainedCache().file(), program.resolve("copy")));
+            assertThat(Files.getLastModifiedTime(copy.jar()))
+                    .isEqualTo(Files.getLastModifiedTime(packed));
             return copy;
         }
     }
