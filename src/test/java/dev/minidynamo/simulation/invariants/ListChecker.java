@@ -11,6 +11,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimBulkClient;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
@@ -185,8 +186,21 @@ public final class ListChecker {
                 && !monitor.mayLackDataUnnoticed()) {
             page.acknowledged
                     .get(unheard)
-                    .forEach((key, floor) -> checkFloor("P16", page, keys, key, floor));
+                    .forEach((key, floor) -> {
+                        if (floor != null && !isFromANodeThatHasYetToJoin(page, floor)) {
+                            checkFloor("P16", page, keys, key, floor);
+                        }
+                    });
         }
+    }
+
+    /**
+     * An exception of P16: the members cannot know what new nodes have accepted among themselves.
+     */
+    private boolean isFromANodeThatHasYetToJoin(Page page, Version write) {
+        SimNode writer = cluster.nodes.get(SimClusterSpec.index(write.writer()));
+        return !cluster.ring(page.ring).contains(writer.id)
+                && cluster.ring(writer.ring()).members().epoch() < 0;
     }
 
     private void ended(Page page, ListOutcome outcome) {
