@@ -119,7 +119,6 @@ public final class ClassCacheRecorder {
 
                 return;
             }
-            profiles.delete();
             if (content == Content.PROFILES) {
                 record(profiles, content);
                 classes.delete();

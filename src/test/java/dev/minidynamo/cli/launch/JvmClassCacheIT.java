@@ -67,6 +67,9 @@ class JvmClassCacheIT {
                         .startWithDashboard()) {
             assertThat(cluster.put("n1", "a", "v")).isEqualTo(204);
         }
+        assertThat(trainedCache().isIntact())
+                .as("a cluster that ends at once keeps the cache")
+                .isTrue();
     }
 
     @Test
