@@ -200,7 +200,8 @@ public final class ListChecker {
     private boolean isFromANodeThatHasYetToJoin(Page page, Version write) {
         SimNode writer = cluster.nodes.get(SimClusterSpec.index(write.writer()));
         return !cluster.ring(page.ring).contains(writer.id)
-                && cluster.ring(writer.ring()).members().epoch() < 0;
+                && writer.isNamed()
+                && cluster.ring(writer.ring()).members().ofFiles();
     }
 
     private void ended(Page page, ListOutcome outcome) {
