@@ -70,8 +70,9 @@ public final class ClassCacheRecorder {
     }
 
     /**
-     * Takes a plain jar and the file for its cache or, for the cache of a package, only its packed
-     * jar.
+     * Records a cache during a build. The image passes two arguments: its plain jar and the file
+     * for the cache. A package passes only its packed jar, and gets the cache in its own Java
+     * runtime.
      */
     public static void main(String[] args) throws IOException {
         JvmClassCache cache =

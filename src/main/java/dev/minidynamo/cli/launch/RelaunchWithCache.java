@@ -67,8 +67,8 @@ final class RelaunchWithCache {
     }
 
     /**
-     * Whether a new command line shows nothing that came from a file, and has the bytes that the
-     * user has typed.
+     * Whether the arguments can be passed on. They cannot if some came from an argument file, which
+     * may hold secrets, or if their encoding would change.
      */
     static boolean canRepeat(List<String> typed, List<String> command, String encoding) {
         int maxCharacter =
