@@ -16,11 +16,13 @@ fi
 # A second run renews the keys. It stops here, with the old keys intact, if the authority is missing or has another password.
 keytool -list -alias ca -keystore authority.p12 -storepass "$TLS_PASSWORD"
 
+# Safari demands the usage serverAuth. Nodes also call each other, and so need clientAuth too.
 issue() { # issue NAME HOSTS
   rm -f "$1.p12"
   keytool -genkeypair -alias key -dname "CN=$1" -keyalg EC -validity 365 -keystore "$1.p12" -storepass "$TLS_PASSWORD"
   keytool -certreq -alias key -keystore "$1.p12" -storepass "$TLS_PASSWORD" |
-    keytool -gencert -alias ca -ext "san=$2" -validity 365 -rfc -keystore authority.p12 -storepass "$TLS_PASSWORD" >"$1.pem"
+    keytool -gencert -alias ca -ext "san=$2" -ext eku=serverAuth,clientAuth -validity 365 -rfc \
+      -keystore authority.p12 -storepass "$TLS_PASSWORD" >"$1.pem"
   cat authority.pem >>"$1.pem"
   keytool -importcert -alias key -noprompt -file "$1.pem" -keystore "$1.p12" -storepass "$TLS_PASSWORD"
 }
