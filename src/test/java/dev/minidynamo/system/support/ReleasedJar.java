@@ -40,10 +40,12 @@ public enum ReleasedJar {
     BEFORE_LONG_POLLING("22ec3ac8"),
     BEFORE_CONDITIONS("4f0ecfd5"),
     /** Conditional writers ask no other node for their turn. */
-    BEFORE_TURNS("516244f4");
+    BEFORE_TURNS("516244f4"),
+    /** It ignores the settings in {@code nodes.json} once a node has joined or left. */
+    V1_4_0_AT_6AABA1FB("6aaba1fb");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = BEFORE_TURNS;
+    public static final ReleasedJar LAST = V1_4_0_AT_6AABA1FB;
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
