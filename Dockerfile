@@ -29,7 +29,7 @@ RUN jlink --add-modules java.se,jdk.management,jdk.unsupported --strip-java-debu
 # The commands have a cache of their own. It is only valid with the options in docker/mini-dynamo, and with the jars' times.
 RUN mkdir /app /commands && cp -a /layers/*/. /app && install -m 0755 src/build/with-cache /commands \
     && java src/build/CommandCache.java /commands/commands.jsa /app/mini-dynamo.jar \
-        /java/bin/java -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED
+        /java/bin/java @/src/src/main/resources/java.options -XX:+UseSerialGC
 
 
 # The operating system of the Java image, without Java.
@@ -42,10 +42,11 @@ COPY --from=system / /
 COPY --from=build /java /opt/java
 ENV PATH=/opt/java/bin:/usr/bin:/bin LANG=C.UTF-8
 WORKDIR /app
-COPY deploy/copy-folder.sh docker/healthy docker/compose.json docker/one-container.json ./
+COPY deploy/copy-folder.sh docker/healthy docker/compose.json docker/one-container.json src/main/resources/java.options ./
 COPY docker/mini-dynamo /usr/bin/
 # A download of the sources may have lost the permissions of its files.
-RUN chmod 0755 healthy /usr/bin/mini-dynamo && chmod 0644 copy-folder.sh compose.json one-container.json && cp compose.json nodes.json
+RUN chmod 0755 healthy /usr/bin/mini-dynamo && chmod 0644 copy-folder.sh compose.json one-container.json java.options \
+    && cp compose.json nodes.json
 COPY --from=build /layers/dependencies/ ./
 COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./

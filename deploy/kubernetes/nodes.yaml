@@ -60,16 +60,11 @@ spec:
           # Replaces the image's command, which is for agents and has a small heap.
           command:
             - java
-            - -XX:ActiveProcessorCount=2
+            - "@/app/java.options"
             - -XX:AOTCache=/app/start.aot
-            - -XX:Tier2InvokeNotifyFreqLog=14
-            - -XX:Tier2BackedgeNotifyFreqLog=18
+            - -XX:ActiveProcessorCount=2
             - -XX:MaxRAMPercentage=50
             - -XX:+UseSerialGC
-            - -XX:+UseCompactObjectHeaders
-            - -XX:-UsePerfData
-            - -XX:+ExitOnOutOfMemoryError
-            - --enable-native-access=ALL-UNNAMED
             - -jar
             - /app/mini-dynamo.jar
           # Nodes that are not in nodes.json join the nodes that are.

@@ -93,7 +93,7 @@ public final class ArgumentCharsetDecoder {
     }
 
     /** Returns the command line of this process, or of its launcher; empty if it is unknown. */
-    static List<String> commandLine() {
+    private static List<String> commandLine() {
         String process = System.getProperty(LAUNCHER_PID, "self");
         try {
             byte[] line = Files.readAllBytes(Path.of("/proc", process, "cmdline"));

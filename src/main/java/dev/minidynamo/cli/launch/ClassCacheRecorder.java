@@ -1,7 +1,9 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.cli.launch.JvmClassCache.Content;
 import dev.minidynamo.dashboard.process.OsProcessOperations;
 
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
@@ -15,18 +17,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Creates a {@link JvmClassCache}: Java observes a run of {@code CacheTraining}, and then assembles
- * the cache. A jar does this in the background of its first cluster; the builds of the image and
- * the packages call {@link #main}.
+ * the cache. The first cluster of a jar records the classes in the background. Profiles are
+ * recorded by the command {@code start-cache}, and by the builds of the image and the packages.
  */
 public final class ClassCacheRecorder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClassCacheRecorder.class);
 
     private static final String TRAINING = "dev.minidynamo.cli.training.CacheTraining";
 
     /** A training in the background may get little processor time for long. */
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     /**
      * Without these options, the cache has machine code for the processor that created it. Machines
@@ -35,38 +42,31 @@ public final class ClassCacheRecorder {
     private static final List<String> FOR_ANY_PROCESSOR =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
-    /** A training takes less than half of this, and must not fill the disk of the real nodes. */
-    private static final long MIN_FREE_BYTES = 1L << 30;
+    private static final List<String> FOR_CLASSES =
+            List.of("-XX:-AOTRecordTraining", "-XX:TieredStopAtLevel=1");
 
-    /** What a cache is to contain. */
-    enum Content {
-        /** Halves the work of a start, and is recorded quickly. */
-        CLASSES(1, "-XX:-AOTRecordTraining -XX:TieredStopAtLevel=1"),
+    /**
+     * A node compiles all that the training has compiled. Ten times the usual thresholds leave out
+     * most code of the start.
+     */
+    private static final List<String> FOR_PROFILES =
+            List.of(
+                    "-XX:Tier3InvocationThreshold=2000",
+                    "-XX:Tier3MinInvocationThreshold=1000",
+                    "-XX:Tier3CompileThreshold=20000");
 
-        /**
-         * Also lets a node optimise its busy methods without observing them first. A node compiles
-         * all that the training has compiled. So the training is short, and has ten times the usual
-         * thresholds, which leave out most code of the start.
-         */
-        PROFILES(
-                15,
-                "-XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=1000"
-                        + " -XX:Tier3CompileThreshold=20000");
-
-        private final int rounds;
-        private final String options;
-
-        Content(int rounds, String options) {
-            this.rounds = rounds;
-            this.options = options;
-        }
-    }
-
-    /** The words before each command, which may lower its priority. */
     private final List<String> prefix;
+    private final Content content;
+    private final Consumer<String> progress;
 
-    ClassCacheRecorder(List<String> prefix) {
+    /**
+     * @param prefix the words before each command, which may lower its priority
+     * @param progress gets a line at the beginning of each step, and every ten seconds
+     */
+    ClassCacheRecorder(List<String> prefix, Content content, Consumer<String> progress) {
         this.prefix = prefix;
+        this.content = content;
+        this.progress = progress;
     }
 
     /**
@@ -82,93 +82,115 @@ public final class ClassCacheRecorder {
                                 Path.of(args[1]).toAbsolutePath())
                         : JvmClassCache.ofPackage(
                                 Objects.requireNonNull(UnpackedProgramCache.unpackedJar(args[0])));
-        new ClassCacheRecorder(List.of()).record(cache, Content.PROFILES);
+        new ClassCacheRecorder(List.of(), Content.PROFILES, System.out::println).record(cache);
+    }
+
+    /** Records the classes of this program at the lowest priority, unless it has a cache. */
+    public static void recordClassesLater() {
+        Path jar = NodeCommandLine.lastUnpackedJar();
+        if (jar != null) {
+            Thread.ofPlatform().name("class-cache").daemon().start(() -> recordClasses(jar));
+        }
+    }
+
+    private static void recordClasses(Path jar) {
+        try {
+            new ClassCacheRecorder(OsProcessOperations.backgroundPrefix(), Content.CLASSES, _ -> {})
+                    .recordIfMissing(jar, ClassCacheRecorder::announce);
+        } catch (TrainingRoom.TooSmallException e) {
+            LOG.info("No class cache is recorded, because {}.", e.getMessage());
+        } catch (IOException e) {
+            LOG.debug("The class cache was not created.", e); // also if the cluster stops early
+        }
+    }
+
+    private static void announce(Path file) {
+        LOG.info(
+                "A temporary cluster records a class cache in the background, so that nodes start"
+                        + " faster from now on: {} (--start-cache=false turns this off).",
+                file);
+    }
+
+    /** Records the profiles of this program. Reports the progress, and then the result. */
+    public static void recordProfiles(Consumer<String> report) throws IOException {
+        if (NodeCommandLine.wasGivenCache()) {
+            report.accept("Nothing was recorded, because this installation brings its own cache.");
+            return;
+        }
+        Path jar = UnpackedProgramCache.unpackedJar(UnpackedProgramLoader.originalClassPath());
+        if (jar == null) {
+            throw new IOException("the program cannot be unpacked into a cache folder");
+        }
+        UnpackedProgramCache.keep(jar);
+        boolean recorded =
+                new ClassCacheRecorder(
+                                OsProcessOperations.backgroundPrefix(), Content.PROFILES, report)
+                        .recordIfMissing(
+                                jar, file -> report.accept("Recording profiles into " + file));
+        report.accept(
+                recorded
+                        ? "The profiles are recorded. Nodes use them from their next start."
+                        : "Nothing was recorded, because the profiles exist already.");
     }
 
     /**
-     * Creates the missing caches of an unpacked jar, one after the other, at the lowest priority.
+     * Returns whether it has recorded a cache. Waits while another process records a cache of this
+     * jar, because one training serves all.
+     *
+     * @param announcement gets the file of the cache before the training begins
      */
-    static void recordLater(Path jar, List<Content> contents) {
-        Runnable recording =
-                () -> {
-                    try {
-                        ClassCacheRecorder recorder =
-                                new ClassCacheRecorder(OsProcessOperations.backgroundPrefix());
-                        for (Content content : contents) {
-                            recorder.recordIfMissing(jar, content);
-                        }
-                    } catch (IOException e) {
-                        LoggerFactory.getLogger(ClassCacheRecorder.class)
-                                .debug("The class cache was not created.", e);
-                    }
-                };
-        Thread.ofPlatform().name("class-cache").daemon().start(recording);
-    }
-
-    /** Waits while another process records a cache of this jar, because one training serves all. */
-    void recordIfMissing(Path jar, Content content) throws IOException {
-        JvmClassCache classes = JvmClassCache.withoutProfiles(jar);
-        JvmClassCache profiles = JvmClassCache.withProfiles(jar);
+    boolean recordIfMissing(Path jar, Consumer<Path> announcement) throws IOException {
+        JvmClassCache wanted = JvmClassCache.beside(jar, content);
         try (FileChannel lock =
                         FileChannel.open(
                                 jar.resolveSibling("training.lock"),
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 FileLock _ = lock.lock()) {
-            if (profiles.isUsable() || JvmClassCache.ofPackage(jar).isUsable()) {
-                classes.delete(); // Windows refuses this while a node uses the file
-
-                return;
+            JvmClassCache.deleteObsolete(jar);
+            if (JvmClassCache.withAtLeast(jar, content).anyMatch(JvmClassCache::isUsable)) {
+                return false;
             }
-            if (content == Content.PROFILES) {
-                record(profiles, content);
-                classes.delete();
-            } else if (!classes.isUsable()) {
-                record(classes, content);
-            }
+            TrainingRoom.beside(jar).require();
+            announcement.accept(wanted.file());
+            record(wanted);
+            JvmClassCache.deleteObsolete(jar);
+            return true;
         }
     }
 
-    private void record(JvmClassCache cache, Content content) throws IOException {
+    private void record(JvmClassCache cache) throws IOException {
         Path folder = cache.file().resolveSibling("training");
         FileSystemUtils.deleteRecursively(folder); // an interrupted training leaves it behind
-        requireSpace(folder.resolveSibling(".").toFile().getUsableSpace());
         Files.createDirectory(folder);
         try {
             String jar = cache.jar().toString();
             run(
+                    "Step 1 of 2: a temporary cluster serves requests",
                     folder,
-                    content,
-                    "-XX:AOTMode=record",
-                    "-cp",
-                    jar,
-                    TRAINING,
-                    String.valueOf(content.rounds));
-            run(folder, content, "-XX:AOTMode=create", "-XX:AOTCache=new.aot", "-cp", jar);
+                    List.of("-XX:AOTMode=record", "-cp", jar, TRAINING, content.name()));
+            run(
+                    "Step 2 of 2: Java assembles the cache",
+                    folder,
+                    List.of("-XX:AOTMode=create", "-XX:AOTCache=new.aot", "-cp", jar));
             cache.replaceWith(folder.resolve("new.aot"));
         } finally {
             FileSystemUtils.deleteRecursively(folder);
         }
     }
 
-    static void requireSpace(long freeBytes) throws IOException {
-        if (freeBytes < MIN_FREE_BYTES) {
-            throw new IOException("the training needs 1 GiB of free disk space");
-        }
-    }
-
     /** Runs one step, in a folder without the user's settings. */
-    private void run(Path folder, Content content, String... arguments) throws IOException {
+    private void run(String step, Path folder, List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>(FOR_ANY_PROCESSOR);
         all.add("-XX:AOTConfiguration=observations");
         all.add("-Djava.io.tmpdir=" + folder);
         all.add("-Dlauncher.pid=" + ProcessHandle.current().pid()); // see Launcher.endAfter
-        all.addAll(List.of(content.options.split(" ")));
-        all.addAll(List.of(arguments));
+        all.addAll(content == Content.PROFILES ? FOR_PROFILES : FOR_CLASSES);
+        all.addAll(arguments);
         Path log = folder.resolve("log");
         ProcessBuilder java = java(all).directory(folder.toFile()).redirectOutput(log.toFile());
         java.command().addAll(0, prefix);
-        if (!succeeds(java)) {
+        if (!succeeds(java, time -> progress.accept(step + " (" + time.toSeconds() + " s)"))) {
             throw new IOException("Java failed: " + Files.readString(log));
         }
     }
@@ -189,11 +211,20 @@ public final class ClassCacheRecorder {
         return builder;
     }
 
-    static boolean succeeds(ProcessBuilder command) throws IOException {
+    /** Runs a command, and reports from time to time for how long it has been running. */
+    static boolean succeeds(ProcessBuilder command, Consumer<Duration> running) throws IOException {
         Process process = command.start();
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-            return process.waitFor(TIMEOUT) && process.exitValue() == 0;
+            for (Duration time = Duration.ZERO;
+                    time.compareTo(TIMEOUT) < 0;
+                    time = time.plus(PROGRESS_INTERVAL)) {
+                running.accept(time);
+                if (process.waitFor(PROGRESS_INTERVAL)) {
+                    return process.exitValue() == 0;
+                }
+            }
+            return false;
         } catch (IllegalStateException e) {
             throw new IOException("this process is ending", e);
         } catch (InterruptedException e) {

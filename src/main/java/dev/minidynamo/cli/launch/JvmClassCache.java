@@ -5,24 +5,37 @@ import dev.minidynamo.dashboard.process.JavaOptionVariables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Java's cache for an unpacked jar: its loaded classes (JEP 483), and usually the profiles of its
- * methods (JEP 515). {@link ClassCacheRecorder} creates it.
+ * Java's cache for an unpacked jar: its loaded classes (JEP 483), and on request the profiles of
+ * its methods (JEP 515). {@link ClassCacheRecorder} creates it.
  *
  * <p>Java does not always notice that the jars have changed (JDK-8377932). So the path of a cache
  * has the checksum of its program.
  */
 record JvmClassCache(Path jar, Path file) {
+
+    /** What a cache contains. */
+    enum Content {
+        /** Halves the work of a node's start, and is recorded quickly. */
+        CLASSES,
+        /** Also lets a node optimise its busy methods without observing them first. */
+        PROFILES
+    }
+
+    private static final String JAVA_HOME = System.getProperty("java.home");
 
     /** Whether Java has accepted a cache together with the options in the environment. */
     private static final Map<Path, Boolean> FITS_ENVIRONMENT = new ConcurrentHashMap<>();
@@ -30,26 +43,31 @@ record JvmClassCache(Path jar, Path file) {
     /** Returns the cache that a package brings in its own Java. */
     static JvmClassCache ofPackage(Path jar) {
         String name = Objects.requireNonNull(jar.getParent()).getFileName() + ".aot";
-        return new JvmClassCache(jar, Path.of(System.getProperty("java.home"), "lib", name));
+        return new JvmClassCache(jar, Path.of(JAVA_HOME, "lib", name));
     }
 
-    static JvmClassCache withProfiles(Path jar) {
-        return beside(jar, "profiles");
+    /** Returns the cache in the folder of the jar. A cache is valid only for one build of Java. */
+    static JvmClassCache beside(Path jar, Content content) {
+        String name = content.name().toLowerCase(Locale.ROOT) + suffixFor(JAVA_HOME);
+        return new JvmClassCache(jar, jar.resolveSibling(name));
     }
 
-    static JvmClassCache withoutProfiles(Path jar) {
-        return beside(jar, "classes");
-    }
-
-    /** A cache is valid only for one build of Java. */
-    private static JvmClassCache beside(Path jar, String name) {
-        int java =
+    /** Returns the end of the names of caches for the Java that is in this folder now. */
+    private static String suffixFor(String javaHome) {
+        int build =
                 Objects.hash(
-                        System.getProperty("java.home"),
-                        System.getProperty("java.vm.version"),
-                        System.getProperty("os.arch"));
-        return new JvmClassCache(
-                jar, jar.resolveSibling(name + "-" + Integer.toHexString(java) + ".aot"));
+                        javaHome,
+                        readOrEmpty(Path.of(javaHome, "release")),
+                        Path.of(javaHome, "lib", "modules").toFile().length());
+        return "-" + Integer.toHexString(build) + ".aot";
+    }
+
+    /** Returns the caches that would have this content, the best first. They may not exist. */
+    static Stream<JvmClassCache> withAtLeast(Path jar, Content content) {
+        Stream<JvmClassCache> profiles = Stream.of(beside(jar, Content.PROFILES), ofPackage(jar));
+        return content == Content.PROFILES
+                ? profiles
+                : Stream.concat(profiles, Stream.of(beside(jar, content)));
     }
 
     /**
@@ -57,13 +75,11 @@ record JvmClassCache(Path jar, Path file) {
      * other options make the cache invalid, such as a heap above 32 GiB, Java starts without it.
      */
     static List<String> bestOptions(Path jar) {
-        for (JvmClassCache cache :
-                List.of(withProfiles(jar), ofPackage(jar), withoutProfiles(jar))) {
-            if (cache.isIntact() && cache.fitsEnvironment()) {
-                return cache.options();
-            }
-        }
-        return List.of();
+        return withAtLeast(jar, Content.CLASSES)
+                .filter(cache -> cache.isIntact() && cache.fitsEnvironment())
+                .findFirst()
+                .map(JvmClassCache::options)
+                .orElse(List.of());
     }
 
     private List<String> options() {
@@ -85,7 +101,7 @@ record JvmClassCache(Path jar, Path file) {
                 ClassCacheRecorder.java(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         java.environment().putAll(variables);
         try {
-            return ClassCacheRecorder.succeeds(java);
+            return ClassCacheRecorder.succeeds(java, _ -> {});
         } catch (IOException e) {
             return false;
         }
@@ -94,7 +110,7 @@ record JvmClassCache(Path jar, Path file) {
     /** Whether the cache exists with its checksum. Java may crash on a damaged one. */
     boolean isIntact() {
         try {
-            return Files.readString(checksumFile()).equals(checksumOf(file));
+            return Files.readString(companion(".crc")).equals(checksumOf(file));
         } catch (IOException missing) {
             return false;
         }
@@ -107,17 +123,50 @@ record JvmClassCache(Path jar, Path file) {
     /** Makes a new file this cache. Processes that use the old one keep it open. */
     void replaceWith(Path created) throws IOException {
         boolean _ = created.toFile().setWritable(true); // Java creates it read-only
-        Files.writeString(checksumFile(), checksumOf(created));
+        Files.writeString(companion(".crc"), checksumOf(created));
+        Files.writeString(companion(".home"), JAVA_HOME);
         Files.move(created, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    void delete() throws IOException {
-        Files.deleteIfExists(checksumFile());
-        Files.deleteIfExists(file);
+    /**
+     * Deletes the caches of each Java that has been updated or removed, and the cache of classes if
+     * there are profiles.
+     */
+    static void deleteObsolete(Path jar) throws IOException {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Objects.requireNonNull(jar.getParent()), "*.aot")) {
+            for (Path file : files) {
+                JvmClassCache cache = new JvmClassCache(jar, file);
+                if (!file.toString().endsWith(suffixFor(readOrEmpty(cache.companion(".home"))))) {
+                    cache.delete();
+                }
+            }
+        }
+        JvmClassCache classes = beside(jar, Content.CLASSES);
+        if (Files.exists(classes.file) && beside(jar, Content.PROFILES).isUsable()) {
+            classes.delete();
+        }
     }
 
-    private Path checksumFile() {
-        return Path.of(file + ".crc");
+    /** Windows refuses while a node uses the file. A later start then deletes it. */
+    private void delete() throws IOException {
+        if (file.toFile().delete()) {
+            Files.deleteIfExists(companion(".crc"));
+            Files.deleteIfExists(companion(".home"));
+        }
+    }
+
+    /** Returns the file with the cache's checksum, or with the folder of its Java. */
+    private Path companion(String extension) {
+        return Path.of(file + extension);
+    }
+
+    private static String readOrEmpty(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     private static String checksumOf(Path file) throws IOException {

@@ -2,15 +2,19 @@ package dev.minidynamo.cli.launch;
 
 import com.sun.management.OperatingSystemMXBean;
 
-import dev.minidynamo.cli.launch.ClassCacheRecorder.Content;
 import dev.minidynamo.server.config.OperatingSystem;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.unit.DataSize;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +33,8 @@ import java.util.regex.Pattern;
  */
 public final class NodeCommandLine {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
+
     /** With fewer, the background threads of G1 would compete with the requests. */
     private static final int MANY_PROCESSORS = 8;
 
@@ -38,37 +44,14 @@ public final class NodeCommandLine {
      */
     private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(32);
 
-    /**
-     * Four times Java's usual thresholds for its optimising compiler. It then leaves out most code
-     * that runs only during the start. With higher thresholds, a node would need minutes of load to
-     * reach its full speed.
-     */
-    private static final List<String> LATE_OPTIMISATION =
-            List.of(
-                    "-XX:Tier4InvocationThreshold=20000",
-                    "-XX:Tier4MinInvocationThreshold=2400",
-                    "-XX:Tier4CompileThreshold=60000",
-                    "-XX:Tier4BackEdgeThreshold=160000");
-
-    /**
-     * About half of Java's usual limits for copying a method into its callers. This halves the work
-     * of the optimising compiler, which competes with the first requests for the processors.
-     */
-    private static final List<String> LESS_INLINING =
-            List.of("-XX:FreqInlineSize=150", "-XX:InlineSmallCode=1000");
-
-    /**
-     * With a profile from the {@link JvmClassCache}, Java would optimise a method after 2,048
-     * calls, and so most of them at once. With eight times as many, it begins with the busiest, and
-     * leaves more time to the start and to the first requests.
-     */
-    static final List<String> BUSIEST_FIRST =
-            List.of("-XX:Tier2InvokeNotifyFreqLog=14", "-XX:Tier2BackedgeNotifyFreqLog=18");
+    /** The options that every node gets. The image and Kubernetes read the same file. */
+    private static final List<String> FIXED_OPTIONS = readOptions("/java.options");
 
     /** Options that a child inherits; the container image and spring-boot:run set them. */
     private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
 
-    static final List<String> OPTIONS = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    private static final List<String> OPTIONS =
+            ManagementFactory.getRuntimeMXBean().getInputArguments();
     private static final InheritedSystemProperties PROPERTIES =
             new InheritedSystemProperties(OPTIONS);
 
@@ -83,13 +66,8 @@ public final class NodeCommandLine {
         command.add(java());
         command.addAll(PROPERTIES.arguments());
         command.addAll(jvmFlags(heap, Runtime.getRuntime().availableProcessors()));
-        command.addAll(BUSIEST_FIRST);
         OPTIONS.stream()
                 .filter(option -> INHERITED.matcher(option).lookingAt())
-
-                // The cache of this copy would not suit a node of a newer version.
-                .filter(option ->
-                        !UnpackedProgramLoader.runsFromCopy() || !option.startsWith("-XX:AOTCache"))
                 .forEach(command::add);
         command.addAll(
                 program(
@@ -108,22 +86,23 @@ public final class NodeCommandLine {
                 : arguments;
     }
 
-    /** Creates the {@link JvmClassCache} of the nodes in the background, for later commands. */
-    public static void createClassCacheLater() {
-        Path jar = LAST_COMPLETE.get(UnpackedProgramLoader.originalClassPath());
-        if (jar != null) {
-            // Profiles serve only the optimising compiler. The classes come first, so that the
-            // first restart of a node need not wait for the whole training.
-            ClassCacheRecorder.recordLater(
-                    jar,
-                    OPTIONS.contains("-XX:TieredStopAtLevel=1")
-                            ? List.of(Content.CLASSES)
-                            : List.of(Content.CLASSES, Content.PROFILES));
-        }
+    /** Returns the jar from which a node was started last, or null if that was no unpacked copy. */
+    static @Nullable Path lastUnpackedJar() {
+        return LAST_COMPLETE.get(UnpackedProgramLoader.originalClassPath());
     }
 
+    /** Whether this process was started with a cache, as in the image. Its nodes inherit that. */
+    static boolean wasGivenCache() {
+        return OPTIONS.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
+    }
+
+    /** Returns the Java of this process. If an update has removed it, returns its successor. */
     static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Path home = Path.of(System.getProperty("java.home"));
+        if (!Files.isDirectory(home.resolve("bin"))) {
+            home = JavaInstallations.firstNewEnough(JavaInstallations.all()).orElse(home);
+        }
+        return home.resolve("bin").resolve("java").toString();
     }
 
     /**
@@ -153,11 +132,9 @@ public final class NodeCommandLine {
                 boolean deleted = isJar(own) && !Files.exists(Path.of(own));
                 return withoutCache(deleted ? original : own);
             }
-            // A static logger would start Logback before RelaunchWithCache replaces the process.
-            LoggerFactory.getLogger(NodeCommandLine.class)
-                    .warn(
-                            "The program is incomplete, as after a failed build, or cannot be"
-                                    + " unpacked. The node starts from the last complete one.");
+            LOG.warn(
+                    "The program is incomplete, as after a failed build, or cannot be"
+                            + " unpacked. The node starts from the last complete one.");
         }
         LAST_COMPLETE.put(original, jar);
         UnpackedProgramCache.keep(jar);
@@ -180,24 +157,25 @@ public final class NodeCommandLine {
     static List<String> jvmFlags(String heap, int processors) {
         long third = DataSize.parse(heap.toUpperCase(Locale.ROOT) + "B").toBytes() / 3;
         long young = Math.min(third, MAX_YOUNG_HEAP.toBytes());
-        List<String> flags =
-                new ArrayList<>(
-                        List.of(
-                                "-Xmx" + heap,
-                                "-Xms" + 3 * young, // the part for new objects does not grow later
-                                "-XX:MaxNewSize=" + young,
-                                collector(processors),
-                                "-XX:+UseCompactObjectHeaders",
-                                // Avoids a full collection during the start.
-                                "-XX:MetaspaceSize=64m",
-                                "-XX:+ExitOnOutOfMemoryError",
-                                "-XX:-UsePerfData",
-                                "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8
-                                "-Dstderr.encoding=UTF-8",
-                                "--enable-native-access=ALL-UNNAMED"));
-        flags.addAll(LATE_OPTIMISATION);
-        flags.addAll(LESS_INLINING);
+        List<String> flags = new ArrayList<>(FIXED_OPTIONS);
+        flags.add("-Xmx" + heap);
+        flags.add("-Xms" + 3 * young); // the part for new objects does not grow later
+        flags.add("-XX:MaxNewSize=" + young);
+        flags.add(collector(processors));
         return flags;
+    }
+
+    /** Reads an argument file of Java that has one option on each line. */
+    private static List<String> readOptions(String resource) {
+        try {
+            return new ClassPathResource(resource, NodeCommandLine.class)
+                    .getContentAsString(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("-"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the garbage collector. With few processors, the serial one is cheapest. */

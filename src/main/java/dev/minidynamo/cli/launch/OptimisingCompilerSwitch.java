@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -20,24 +18,23 @@ import javax.management.ObjectName;
  */
 public final class OptimisingCompilerSwitch {
 
-    /** Switches it off where the program chooses the options. Nodes do not inherit this. */
-    static final String OPTION = "-XX:CompilationMode=quick-only";
-
-    /** The arguments that start a node or the lessons alone. */
-    private static final Pattern NEEDS_OPTIMISING_COMPILER =
-            Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
-
     private OptimisingCompilerSwitch() {}
 
-    /** Whether the server with these arguments gains from the optimising compiler. */
-    public static boolean isNeededBy(String... args) {
-        return Stream.of(args).anyMatch(NEEDS_OPTIMISING_COMPILER.asMatchPredicate());
+    /** Switches the compiler off if this kind of process is faster without it. */
+    public static void setFor(ProcessKind kind) {
+        switch (kind) {
+            case SUPERVISOR -> disable();
+            case BULK_COMMAND ->
+                    Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
+            case NODE, LESSONS, COMMAND -> {}
+        }
     }
 
     /** Leaves this process to the quick compiler, with a compiler directive (JEP 165). */
-    public static void disable() {
-        if (NodeCommandLine.OPTIONS.contains(OPTION)) {
-            return;
+    private static void disable() {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.matches(".*(=quick-only|TieredStopAtLevel=1)"))) {
+            return; // the image and spring-boot:run have switched it off already
         }
         try {
             Path directive = Files.createTempFile("mini-dynamo-", ".json");

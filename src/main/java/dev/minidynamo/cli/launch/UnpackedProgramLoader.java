@@ -5,9 +5,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Set;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 
 /**
  * Loads a server from the unpacked program in {@link UnpackedProgramCache}. Other commands end
@@ -22,41 +20,24 @@ public final class UnpackedProgramLoader {
     private static final String CLASS_PATH = "java.class.path";
 
     /** The system property with the original class path, if this process runs from a copy. */
-    static final String ORIGINAL = "original-class-path";
-
-    private static final Set<String> SERVER_COMMANDS = Set.of("agent", "console", "simulate");
-    private static final Set<String> HELP_FLAGS = Set.of("-h", "--help", "-V", "--version");
+    private static final String ORIGINAL = "original-class-path";
 
     private UnpackedProgramLoader() {}
 
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
-        Path jar = startsServer(args) ? UnpackedProgramCache.unpackedJar(classPath()) : null;
-        if (jar != null) {
-            RelaunchWithCache.attempt(jar, args);
-        }
-        ClassLoader classes =
-                jar == null ? UnpackedProgramLoader.class.getClassLoader() : switchTo(jar);
-        if (startsServer(args)) {
+        ClassLoader classes = UnpackedProgramLoader.class.getClassLoader();
+        if (ProcessKind.of(args).isServer()) {
+            Path jar = UnpackedProgramCache.unpackedJar(classPath());
+            if (jar != null) {
+                UnpackedProgramCache.keep(jar);
+                classes = switchTo(jar);
+            }
             keepJarsOpen(classes);
-        }
-        if (runsFromCopy()) {
-            UnpackedProgramCache.keep(Path.of(classPath()));
         }
         Thread.currentThread().setContextClassLoader(classes);
         Class.forName(APPLICATION, true, classes)
                 .getMethod("main", String[].class)
                 .invoke(null, (Object) args);
-    }
-
-    public static boolean startsServer(String... args) {
-        return Stream.of(args).noneMatch(HELP_FLAGS::contains)
-                && (args.length == 0
-                        || args[0].startsWith("-")
-                        || SERVER_COMMANDS.contains(args[0]));
-    }
-
-    static boolean runsFromCopy() {
-        return System.getProperty(ORIGINAL) != null;
     }
 
     /** Returns the class path with which this process was started. */

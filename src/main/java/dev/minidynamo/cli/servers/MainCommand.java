@@ -13,7 +13,7 @@ import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
 import dev.minidynamo.cli.launch.ArgumentCharsetDecoder;
 import dev.minidynamo.cli.launch.OptimisingCompilerSwitch;
-import dev.minidynamo.cli.launch.UnpackedProgramLoader;
+import dev.minidynamo.cli.launch.ProcessKind;
 import dev.minidynamo.client.TimeLimitedHttpClient;
 import dev.minidynamo.dashboard.process.NonBlockingStdout;
 import dev.minidynamo.server.config.CommandException;
@@ -77,6 +77,7 @@ public final class MainCommand extends AbstractServerCommand {
                     ScenarioCommand.class,
                     LessonsCommand.class,
                     BenchCommand.class,
+                    StartCacheCommand.class,
                     AutoComplete.GenerateCompletion.class);
 
     /** The Spring application of the dashboard. */
@@ -90,37 +91,35 @@ public final class MainCommand extends AbstractServerCommand {
     public static void run(Class<?> dashboard, String... args) {
         // The texts are English, so numbers must be formatted in English too.
         Locale.setDefault(Locale.ENGLISH);
+        ProcessKind kind = ProcessKind.of(args);
+        if (kind.isServer()) {
+            prepareServer();
+        }
+        OptimisingCompilerSwitch.setFor(kind);
         int status = execute(dashboard, args);
         if (status != RUNNING) {
-            if (!UnpackedProgramLoader.startsServer(args)) {
+            if (!kind.isServer()) {
                 TimeLimitedHttpClient.shutdownAll();
             }
             System.exit(status);
         }
     }
 
-    /** Whether the command moves many keys, and so competes for the processor with local nodes. */
-    private static boolean mostlyWaitsForNodes(String... args) {
-        return args[0].matches("import|export|list")
-                && Stream.of(args).noneMatch(arg -> arg.startsWith("--data-dir"));
+    private static void prepareServer() {
+        NonBlockingStdout.install();
+        // Spring Boot's devtools would call main again, with Spring's arguments instead of ours,
+        // while the nodes of the first call still have their ports.
+        System.setProperty("spring.devtools.restart.enabled", "false");
+        // Without this, Java calls a restarted container at its old address for 30 seconds.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        // Java otherwise starts processes through a helper program in its own folder. After an
+        // update of Java, that helper refuses to work for this process (JDK-8325621).
+        System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
     }
 
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     private static int execute(Class<?> dashboard, String... args) {
-        if (UnpackedProgramLoader.startsServer(args)) {
-            NonBlockingStdout.install();
-            // Spring Boot's devtools would call main again, with Spring's arguments instead of
-            // ours, while the nodes of the first call still have their ports.
-            System.setProperty("spring.devtools.restart.enabled", "false");
-            // Without this, Java calls a restarted container at its old address for 30 seconds.
-            Security.setProperty("networkaddress.cache.ttl", "1");
-            Security.setProperty("networkaddress.cache.negative.ttl", "1");
-            if (!OptimisingCompilerSwitch.isNeededBy(args)) {
-                OptimisingCompilerSwitch.disable();
-            }
-        } else if (mostlyWaitsForNodes(args)) {
-            Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
-        }
         try {
             return commandLine(dashboard, args)
                     .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
@@ -136,16 +135,6 @@ public final class MainCommand extends AbstractServerCommand {
         } else {
             LocalCluster.run(dashboard, flags);
         }
-    }
-
-    /** Does nothing. Exists only for old scripts that call this command. */
-    @Command(
-            name = "start-cache",
-            hidden = true,
-            mixinStandardHelpOptions = true,
-            description = "Does nothing.")
-    int startCache() {
-        return 0;
     }
 
     /** Returns the Picocli command line for these arguments, with our error messages. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.cli.launch.ClassCacheRecorder;
 import dev.minidynamo.cli.launch.NodeCommandLine;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ChildProcessStarter;
@@ -165,7 +166,9 @@ final class NodeProcessLauncher {
                 printedNanos = System.nanoTime();
             }
         }
-        NodeCommandLine.createClassCacheLater();
+        if (settings.startCache()) {
+            ClassCacheRecorder.recordClassesLater();
+        }
     }
 
     /** Fails if the node ended with an exit status that means that its start was refused. */

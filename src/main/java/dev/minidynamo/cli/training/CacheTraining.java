@@ -1,7 +1,6 @@
 package dev.minidynamo.cli.training;
 
 import dev.minidynamo.cli.launch.Launcher;
-import dev.minidynamo.cli.servers.MainCommand;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,10 +15,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The program that Java observes to create the {@code JvmClassCache}: three nodes and a dashboard,
- * with clients that send them every kind of request. They all share this process, so that the code
- * is compiled only once, but they call each other by HTTP like any cluster. Their files go into the
- * working directory.
+ * The program that Java observes to create the {@code JvmClassCache}: three nodes, with clients
+ * that send them every kind of request. They all share this process, so that the code is compiled
+ * only once, but they call each other by HTTP like any cluster. Their files go into the working
+ * directory.
  */
 public final class CacheTraining {
 
@@ -30,9 +29,12 @@ public final class CacheTraining {
     /** Enough clients that the messages between nodes and the writes to disk are grouped. */
     private static final int CLIENTS = 24;
 
+    /** Enough requests that Java compiles their code. A single round loads their classes. */
+    private static final int ROUNDS = 15;
+
     private CacheTraining() {}
 
-    /** Takes the number of times that each client repeats its requests. */
+    /** Takes the content of the cache: {@code CLASSES} or {@code PROFILES}. */
     public static void main(String[] args) throws Exception {
         // The threads of the servers would keep a failed training alive.
         Thread.currentThread()
@@ -53,34 +55,27 @@ public final class CacheTraining {
         for (int node = 1; node <= NODES; node++) {
             Launcher.main(new String[] {"--id=n" + node, "--fault-injection"});
         }
-        runClients(ports, Integer.parseInt(args[0]));
-        // It comes last, because a dashboard switches off the optimising compiler.
-        Launcher.main(new String[] {"console", "--listen=" + HOST + ":" + ports.getLast()});
-        try (TrainingClient browser = new TrainingClient(ports.getLast(), "browser")) {
-            browser.visit(
-                    "/?key=shared0", "/css/base.css", "/events/state", "/keys", "/kv/missing");
+        if (args[0].equals("PROFILES")) {
+            runClients(ports, CLIENTS, ROUNDS);
+            runDashboard(ports.getLast()); // last, because it switches off the optimising compiler
+        } else {
+            runClients(ports, NODES, 1);
         }
-        runCommands(ports.getFirst());
         System.exit(0); // Java writes its observations at the exit
     }
 
-    /** Only the classes of the commands matter, so their results are ignored. */
-    private static void runCommands(int port) {
-        for (String command :
-                List.of(
-                        "status",
-                        "put a v",
-                        "get a",
-                        "export --prefix=shared keys",
-                        "import keys")) {
-            String[] words = (command + " --url=" + HOST + ":" + port).split(" ");
-            MainCommand.commandLine(/* dashboard= */ Void.class, words).execute(words);
+    /** In the image, dashboards and agents use the cache too. */
+    private static void runDashboard(int port) throws Exception {
+        Launcher.main(new String[] {"console", "--listen=" + HOST + ":" + port});
+        try (TrainingClient browser = new TrainingClient(port, "browser")) {
+            browser.visit(
+                    "/?key=shared0", "/css/base.css", "/events/state", "/keys", "/kv/missing");
         }
     }
 
-    private static void runClients(List<Integer> ports, int rounds) throws Exception {
+    private static void runClients(List<Integer> ports, int count, int rounds) throws Exception {
         List<Callable<Boolean>> clients = new ArrayList<>();
-        for (int i = 0; i < CLIENTS; i++) {
+        for (int i = 0; i < count; i++) {
             int port = ports.get(i % NODES);
             String name = "client" + i;
             clients.add(() -> {
@@ -90,7 +85,7 @@ public final class CacheTraining {
                 }
             });
         }
-        try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
             for (Future<Boolean> client : threads.invokeAll(clients)) {
                 client.get();
             }

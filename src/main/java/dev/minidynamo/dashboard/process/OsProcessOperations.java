@@ -55,15 +55,18 @@ public class OsProcessOperations {
     /**
      * Returns the prefix for a command that is to use only idle processors. On Linux, the command
      * ends with the thread that starts it. Linux may share the processors between sessions first,
-     * and each node has its own, so the command's session gets the lowest priority too.
+     * and each node has its own, so the command's session gets the lowest priority too. If the
+     * memory runs out, Linux ends this command first.
      */
     public static List<String> backgroundPrefix() {
         if (!Files.isExecutable(NICE)) {
             return List.of();
         }
         List<String> nice = List.of(NICE.toString(), "-n", "19");
-        String lowerSession = "echo 19 2>/dev/null >/proc/self/autogroup; exec \"$@\"";
-        List<String> shell = List.of(SHELL.toString(), "-c", lowerSession, "sh");
+        String lowerPriority =
+                "{ echo 19 >/proc/self/autogroup; echo 1000 >/proc/self/oom_score_adj; }"
+                        + " 2>/dev/null; exec \"$@\"";
+        List<String> shell = List.of(SHELL.toString(), "-c", lowerPriority, "sh");
         return diesWithParent() ? concat(DIES_WITH_PARENT, concat(shell, nice)) : nice;
     }
 
@@ -76,6 +79,11 @@ public class OsProcessOperations {
      * error.
      */
     Process spawn(List<String> command) throws IOException {
+        Path program = Path.of(command.getFirst());
+        if (program.isAbsolute() && !Files.exists(program.resolveSibling("."))) {
+            // The prefix would turn this into a bare exit status.
+            throw new IOException(program + " is gone; install Java again.");
+        }
         ProcessBuilder builder =
                 new ProcessBuilder(concat(prefix, command)).redirectErrorStream(true);
         JavaOptionVariables.prepare(builder.environment());

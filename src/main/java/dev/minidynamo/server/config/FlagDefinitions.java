@@ -162,12 +162,15 @@ public final class FlagDefinitions {
                 "--tls-client-auth",
                 "none|need",
                 "Whether clients must present a certificate (default: none).");
+        onOff(
+                "--start-cache",
+                "Record a class cache once, in the background, so that nodes start faster (default:"
+                        + " true).");
         // Flags of the first Mini Dynamo. --kvwal changes the default data folder; the others have
         // no effect.
         addHidden(flag("--kvwal"));
         addHidden(onOff("--kvsnap"));
         addHidden(onOff("--hintwal"));
-        addHidden(onOff("--start-cache"));
     }
 
     private void addValueFlag(String name, String label, String description) {

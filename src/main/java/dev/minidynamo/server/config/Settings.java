@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *     after it
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
+ * @param startCache whether a cluster or an agent records a class cache for its nodes
  * @param listen the address at which the server listens; takes precedence over server.port
  * @param join members of a running cluster, which the node joins
  * @param addr the address at which the other nodes reach a node that joins
@@ -73,6 +74,7 @@ public record Settings(
         @Nullable Integer clusterSize,
         @Nullable Integer firstPort,
         boolean supervised,
+        @DefaultValue("true") boolean startCache,
         // Addresses
         @Nullable HostPort listen,
         List<String> join,

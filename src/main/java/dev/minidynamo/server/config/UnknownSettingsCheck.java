@@ -25,7 +25,7 @@ public final class UnknownSettingsCheck {
 
     private static final List<Class<? extends Record>> SETTINGS =
             List.of(Settings.class, NodesFile.Fields.class);
-    private static final Set<String> IGNORED_SETTINGS = Set.of("startcache", "kvsnap", "hintwal");
+    private static final Set<String> IGNORED_SETTINGS = Set.of("kvsnap", "hintwal");
     private static final Pattern SETTING =
             Pattern.compile("(?i)dynamo[._](?<name>[^.\\[]+?)(?<part>[.\\[].*|_\\d+(_.*)?)?");
 

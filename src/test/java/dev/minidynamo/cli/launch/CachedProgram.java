@@ -28,8 +28,8 @@ public final class CachedProgram {
         if (options == null) {
             String packed = RealProcess.jar().toString();
             try {
-                new ClassCacheRecorder(List.of())
-                        .recordIfMissing(unpack(packed), ClassCacheRecorder.Content.PROFILES);
+                new ClassCacheRecorder(List.of(), JvmClassCache.Content.PROFILES, _ -> {})
+                        .recordIfMissing(unpack(packed), _ -> {});
             } catch (IOException e) {
                 throw new UncheckedIOException("The start cache was not created.", e);
             }

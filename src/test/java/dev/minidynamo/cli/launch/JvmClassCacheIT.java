@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.cli.launch.JvmClassCache.Content;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 class JvmClassCacheIT {
 
@@ -55,6 +56,24 @@ class JvmClassCacheIT {
         assertThat(output.lines())
                 .anyMatch(line -> line.startsWith("Mini Dynamo "))
                 .anyMatch(line -> line.endsWith(".MainCommand source: shared objects file"));
+    }
+
+    /** Without {@code -Xms}, the first heap would be too small for the objects of the cache. */
+    @Test
+    void theFixedOptionsLetTheCacheFitUnderASmallMemoryLimit() throws IOException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                NodeCommandLine.java(),
+                                "@src/main/resources/java.options",
+                                "-XX:MaxRAM=192m",
+                                "-XX:+UseSerialGC",
+                                "-XX:AOTMode=on"));
+        command.addAll(CachedProgram.options());
+        command.add("--version");
+
+        assertThat(RealProcess.run(RealProcess.builder(command), TIMEOUT))
+                .startsWith("Mini Dynamo");
     }
 
     @Test
@@ -112,13 +131,15 @@ class JvmClassCacheIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theDashboardGetsTheCacheAndKeepsItsProcess(@TempDir Path folder) throws IOException {
+    void theFirstProcessStaysTheServerAndItsNodesGetTheCache(@TempDir Path folder)
+            throws IOException {
         String cache = trainedCache().file().toString();
         RealProcess dashboard = startAsUsersDo(folder, Map.of());
         try {
             ProcessHandle node = child(dashboard, "--id=n1");
 
-            assertThat(proc(dashboard.handle(), "maps")).contains(cache);
+            assertThat(proc(dashboard.handle(), "cmdline"))
+                    .startsWith(RealProcess.java() + "\0-jar\0" + RealProcess.jar());
             assertThat(proc(node, "maps")).contains(cache);
             assertThat(proc(node, "cmdline"))
                     .containsOnlyOnce("-XX:AOTCache=")
@@ -127,11 +148,12 @@ class JvmClassCacheIT {
             dashboard.terminate();
         }
         assertThat(dashboard.exitStatus()).isEqualTo(143);
+        assertThat(folder.resolve("log")).content().doesNotContain("class cache");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aClusterStartsWithADamagedCacheAndTrainsUntilItEnds(@TempDir Path folder)
+    void aClusterStartsWithADamagedCacheAndRecordsClassesUntilItEnds(@TempDir Path folder)
             throws IOException {
         JvmClassCache cache = copyOfCache(folder.resolve("mini-dynamo"));
         assertThat(cache.isUsable())
@@ -157,6 +179,12 @@ class JvmClassCacheIT {
                     .until(() ->
                             proc(training, "stat").split(" ")[18].equals("19")); // its niceness
             assertThat(proc(training, "environ")).doesNotContain("DYNAMO_");
+            assertThat(proc(training, "oom_score_adj")).startsWith("1000");
+            assertThat(proc(training, "cmdline")).contains("-AOTRecordTraining", "CLASSES");
+            Path classes = JvmClassCache.beside(cache.jar(), Content.CLASSES).file();
+            assertThat(folder.resolve("log"))
+                    .content()
+                    .containsOnlyOnce(classes + " (--start-cache=false");
         } finally {
             dashboard.kill();
         }
@@ -165,59 +193,110 @@ class JvmClassCacheIT {
                 .as("the training was ended early")
                 .doesNotExist();
 
-        new ClassCacheRecorder(List.of())
-                .recordIfMissing(cache.jar(), ClassCacheRecorder.Content.CLASSES);
-        assertThat(JvmClassCache.withoutProfiles(cache.jar()).isUsable()).isTrue();
+        assertThat(recordClasses(cache.jar())).isTrue();
+        assertThat(recordClasses(cache.jar())).as("a second recording").isFalse();
         assertThat(JvmClassCache.bestOptions(cache.jar()).getFirst()).contains("classes-");
         assertThat(cache.jar().resolveSibling("training")).doesNotExist();
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
-    void aClusterWithACacheOfClassesTrainsProfilesAndShowsNoOptionOfTheUser(@TempDir Path folder)
-            throws IOException {
-        JvmClassCache profiles = copyOfCache(folder.resolve("mini-dynamo"));
-        JvmClassCache.withoutProfiles(profiles.jar()).replaceWith(profiles.file());
-
+    void theRecordingCanBeSwitchedOff(@TempDir Path folder) throws IOException {
         RealProcess dashboard =
                 startAsUsersDo(
                         folder,
-                        Map.of(
-                                "XDG_CACHE_HOME",
-                                folder.toString(),
-                                "JAVA_TOOL_OPTIONS",
-                                "-Dpassword=x"));
-        try {
-            assertThat(proc(dashboard.handle(), "cmdline")).doesNotContain("password");
-            ProcessHandle training = child(dashboard, "-XX:AOTMode=record");
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() ->
-                            assertThat(proc(training, "cmdline"))
-                                    .contains("CacheTraining")
-                                    .doesNotContain("-AOTRecordTraining"));
-        } finally {
-            dashboard.terminate();
+                        Map.of("XDG_CACHE_HOME", folder.toString(), "DYNAMO_START_CACHE", "false"));
+        dashboard.terminate();
+
+        try (Stream<Path> files = Files.walk(folder.resolve("mini-dynamo"))) {
+            assertThat(files.map(file -> file.getFileName().toString()))
+                    .contains(ProgramUnpacker.JAR)
+                    .noneMatch(name -> name.startsWith("training"));
         }
     }
 
     @Test
-    void theCacheOfClassesIsDeletedOnceThereAreProfiles(@TempDir Path folder) throws IOException {
-        Path jar = copyOfCache(folder.resolve("mini-dynamo")).jar();
-        Path classes = Files.createFile(JvmClassCache.withoutProfiles(jar).file());
+    void theCommandSaysThatTheProfilesExist() throws IOException {
+        CachedProgram.options();
 
-        new ClassCacheRecorder(List.of()).recordIfMissing(jar, ClassCacheRecorder.Content.CLASSES);
-
-        assertThat(classes).doesNotExist();
+        assertThat(RealProcess.run(startCache(), TIMEOUT)).contains("the profiles exist already");
     }
 
     @Test
-    void aNearlyFullDiskGetsNoTraining() {
-        assertThatThrownBy(() -> ClassCacheRecorder.requireSpace((1L << 30) - 1))
-                .hasMessageContaining("1 GiB");
+    void theCommandEndsWithZeroAndAReasonIfItCannotRecord(@TempDir Path folder) throws IOException {
+        ProcessBuilder command = startCache();
+        Path unusable = Files.createDirectory(folder.resolve("no!"));
+        command.environment().put("XDG_CACHE_HOME", unusable.toString());
+        command.command().add(1, "-Djava.io.tmpdir=" + unusable);
+
+        assertThat(RealProcess.run(command, TIMEOUT))
+                .contains("Nothing was recorded, because the program cannot be unpacked");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theCommandRecordsProfilesBesideACacheOfClassesAndShowsItsProgress(@TempDir Path folder)
+            throws IOException {
+        JvmClassCache profiles = copyOfCache(folder.resolve("mini-dynamo"));
+        JvmClassCache.beside(profiles.jar(), Content.CLASSES).replaceWith(profiles.file());
+        Path log = folder.resolve("log");
+
+        RealProcess command =
+                RealProcess.start(
+                        List.of(),
+                        List.of("start-cache"),
+                        Map.of("XDG_CACHE_HOME", folder.toString()),
+                        log);
+        ProcessHandle training;
+        try {
+            training = child(command, "PROFILES");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(log)
+                                    .content()
+                                    .contains(profiles.file() + "", "Step 1 of 2"));
+        } finally {
+            command.terminate();
+        }
+        await().atMost(TIMEOUT).until(() -> training.info().command().isEmpty());
+    }
+
+    @Test
+    void obsoleteCachesAreDeleted(@TempDir Path folder) throws IOException {
+        JvmClassCache profiles = copyOfCache(folder.resolve("mini-dynamo"));
+        Path classes = fakeCache(JvmClassCache.beside(profiles.jar(), Content.CLASSES));
+        Path ofUpdatedJava =
+                fakeCache(
+                        new JvmClassCache(profiles.jar(), classes.resolveSibling("classes-1.aot")));
+
+        assertThat(recordClasses(profiles.jar())).isFalse();
+
+        assertThat(classes).doesNotExist();
+        assertThat(ofUpdatedJava).doesNotExist();
+        assertThat(profiles.isIntact()).isTrue();
+    }
+
+    private static Path fakeCache(JvmClassCache cache) throws IOException {
+        cache.replaceWith(Files.createFile(cache.file().resolveSibling("empty")));
+        return cache.file();
+    }
+
+    private static boolean recordClasses(Path jar) throws IOException {
+        return new ClassCacheRecorder(List.of(), Content.CLASSES, _ -> {})
+                .recordIfMissing(jar, _ -> {});
+    }
+
+    private static ProcessBuilder startCache() {
+        return RealProcess.builder(
+                new ArrayList<>(
+                        List.of(
+                                RealProcess.java(),
+                                "-jar",
+                                RealProcess.jar() + "",
+                                "start-cache")));
     }
 
     private static JvmClassCache trainedCache() {
-        return JvmClassCache.withProfiles(Path.of(CachedProgram.options().getLast()));
+        return JvmClassCache.beside(Path.of(CachedProgram.options().getLast()), Content.PROFILES);
     }
 
     private static JvmClassCache copyOfCache(Path root) throws IOException {
@@ -225,7 +304,8 @@ class JvmClassCacheIT {
         Files.setLastModifiedTime(packed, Files.getLastModifiedTime(trainedCache().jar()));
         try (ProgramUnpacker files = ProgramUnpacker.read(packed.toString())) {
             Path program = UnpackedProgramCache.open(root).unpack(files);
-            JvmClassCache copy = JvmClassCache.withProfiles(program.resolve(ProgramUnpacker.JAR));
+            JvmClassCache copy =
+                    JvmClassCache.beside(program.resolve(ProgramUnpacker.JAR), Content.PROFILES);
             copy.replaceWith(Files.copy(trainedCache().file(), program.resolve("copy")));
             assertThat(Files.getLastModifiedTime(copy.jar()))
                     .isEqualTo(Files.getLastModifiedTime(packed));

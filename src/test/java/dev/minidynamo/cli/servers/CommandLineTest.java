@@ -84,7 +84,7 @@ class CommandLineTest extends CommandLineFixture {
             value = {
                 "frob|unknown command \"frob\"; the commands are agent, console, init, put, get,"
                     + " delete, explain, list, export, import, status, nodes, scenario, simulate,"
-                    + " bench, generate-completion.",
+                    + " bench, start-cache, generate-completion.",
                 "get|Missing required parameter: 'KEY'; see mini-dynamo get --help.",
                 "agent|Missing required option: '--node=ID'; see mini-dynamo agent --help.",
                 "--kvwal --id=n1|Expected parameter for option '--kvwal' but found '--id=n1'; see"
@@ -214,16 +214,6 @@ class CommandLineTest extends CommandLineFixture {
                         .contains("R=1 and W=1 do not overlap with N=2");
             }
         }
-    }
-
-    /** Older scripts and images call them. */
-    @ParameterizedTest
-    @ValueSource(strings = {"--start-cache", "--start-cache=false"})
-    void theOldStartCacheCommandIsAcceptedAndDoesNothing(String flag) throws IOException {
-        assertThat(run("start-cache")).isZero();
-        assertThat(run("start-cache", "--help")).isZero();
-        assertThat(run("--id=n9", cluster("127.0.0.1:9001"), flag)).isEqualTo(2);
-        assertOneSentence("id is \"n9\"; it must be one of the nodes in nodes.json, [n1].");
     }
 
     @Test

@@ -1,0 +1,45 @@
+package dev.minidynamo.cli.launch;
+
+import java.util.List;
+
+/**
+ * What a process is going to be, as its arguments tell. This has to be known before Picocli reads
+ * them, because it decides from where the classes are loaded and how they are compiled.
+ */
+public enum ProcessKind {
+    /** One node of a cluster. */
+    NODE,
+    /** A dashboard or an agent, which controls nodes. */
+    SUPERVISOR,
+    /** The server of the lessons. */
+    LESSONS,
+    /** A command that moves many keys from or to running nodes. */
+    BULK_COMMAND,
+    /** Any other command, or a request for the help or the version. */
+    COMMAND;
+
+    public static ProcessKind of(String... args) {
+        List<String> words = List.of(args);
+        if (has(words, "-h|--help|-V|--version")) {
+            return COMMAND;
+        }
+        if (words.isEmpty() || words.getFirst().startsWith("-")) {
+            return has(words, "--?(dynamo\\.)?id(=.*)?") ? NODE : SUPERVISOR;
+        }
+        return switch (words.getFirst()) {
+            case "agent", "console" -> SUPERVISOR;
+            case "simulate" -> LESSONS;
+            case "import", "export", "list" -> has(words, "--data-dir.*") ? COMMAND : BULK_COMMAND;
+            default -> COMMAND;
+        };
+    }
+
+    private static boolean has(List<String> words, String pattern) {
+        return words.stream().anyMatch(word -> word.matches(pattern));
+    }
+
+    /** Whether the process keeps running until it is stopped. */
+    public boolean isServer() {
+        return this == NODE || this == SUPERVISOR || this == LESSONS;
+    }
+}

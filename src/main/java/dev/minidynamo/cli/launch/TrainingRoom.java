@@ -1,0 +1,64 @@
+package dev.minidynamo.cli.launch;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import dev.minidynamo.server.config.OperatingSystem;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The free disk space and memory, which a training must not take from the real nodes. */
+record TrainingRoom(long diskBytes, long memoryBytes) {
+
+    /** A training takes about half of this, of both the disk and the memory. */
+    private static final long MIN_FREE_BYTES = 1L << 30;
+
+    /** Its message names what is lacking. */
+    static final class TooSmallException extends IOException {
+        TooSmallException(String resource) {
+            super("that needs 1 GiB of free " + resource);
+        }
+    }
+
+    static TrainingRoom beside(Path jar) throws IOException {
+        OperatingSystemMXBean system =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        long total = system.getTotalMemorySize();
+        long free = system.getFreeMemorySize();
+        Path meminfo = Path.of("/proc/meminfo");
+        if (Files.isReadable(meminfo)) {
+            free = availableOnLinux(Files.readString(meminfo), total, free);
+        } else if (OperatingSystem.CURRENT == OperatingSystem.MACOS) {
+            free = total; // macOS reports almost no memory as free, and swaps rather than kills
+        }
+        return new TrainingRoom(jar.toFile().getUsableSpace(), free);
+    }
+
+    /**
+     * Java counts the cache of files as used memory, although Linux gives that cache up when it has
+     * to. So Java's figure serves only in a container, whose limit {@code meminfo} does not show.
+     */
+    static long availableOnLinux(String meminfo, long javaTotal, long javaFree) {
+        long available = bytes(meminfo, "MemAvailable", javaFree);
+        boolean limited = javaTotal < bytes(meminfo, "MemTotal", javaTotal);
+        return limited ? Math.min(available, javaFree) : available;
+    }
+
+    private static long bytes(String meminfo, String field, long otherwise) {
+        Matcher line = Pattern.compile(field + ": +(\\d+) kB").matcher(meminfo);
+        return line.find() ? Long.parseLong(line.group(1)) << 10 : otherwise;
+    }
+
+    void require() throws TooSmallException {
+        if (diskBytes < MIN_FREE_BYTES) {
+            throw new TooSmallException("disk space");
+        }
+        if (memoryBytes < MIN_FREE_BYTES) {
+            throw new TooSmallException("memory");
+        }
+    }
+}

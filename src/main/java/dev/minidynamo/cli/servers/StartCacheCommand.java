@@ -1,0 +1,37 @@
+package dev.minidynamo.cli.servers;
+
+import dev.minidynamo.cli.launch.ClassCacheRecorder;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Objects;
+
+/**
+ * {@code start-cache}: records profiles. It always ends with 0, because nodes work without them.
+ */
+@Command(
+        name = "start-cache",
+        mixinStandardHelpOptions = true,
+        description =
+                "Records profiles, with which new nodes reach their full speed sooner. Takes about"
+                        + " two minutes on two cores.")
+final class StartCacheCommand implements Runnable {
+
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public void run() {
+        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        try {
+            ClassCacheRecorder.recordProfiles(out::println);
+        } catch (IOException e) {
+            out.println("Nothing was recorded, because " + e.getMessage() + ".");
+        }
+    }
+}
