@@ -16,6 +16,7 @@ import dev.minidynamo.store.model.NodeId;
 
 import jakarta.servlet.MultipartConfigElement;
 
+import org.springframework.boot.autoconfigure.web.WebProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.format.FormatterRegistry;
@@ -29,6 +30,7 @@ import org.springframework.web.servlet.resource.ContentVersionStrategy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The Spring beans of the dashboard. {@code DashboardProcessConfiguration} declares those that
@@ -38,6 +40,12 @@ import java.util.List;
 @EnableScheduling
 class DashboardConfiguration implements WebMvcConfigurer {
 
+    private final WebProperties web;
+
+    DashboardConfiguration(WebProperties web) {
+        this.web = web;
+    }
+
     /**
      * Makes browsers ask before each use whether a script or style has changed. The server compares
      * hashes of the content, because every build gives its files the same date. The names of the
@@ -46,8 +54,15 @@ class DashboardConfiguration implements WebMvcConfigurer {
     @Override
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         for (String folder : new String[] {"css", "img", "js", "vendor"}) {
+            String[] locations =
+                    Stream.concat(
+                                    Stream.of(web.getResources().getStaticLocations()),
+                                    Stream.of("classpath:/static/"))
+                            .map(location -> location + folder + "/")
+                            .distinct()
+                            .toArray(String[]::new);
             registry.addResourceHandler("/" + folder + "/**")
-                    .addResourceLocations("classpath:/static/" + folder + "/")
+                    .addResourceLocations(locations)
                     .setCacheControl(CacheControl.noCache())
                     .setUseLastModified(false)
                     .setEtagGenerator(new ContentVersionStrategy()::getResourceVersion);
