@@ -45,15 +45,13 @@ public final class StarvationChecker {
         List<SimNode> writers = cluster.members().stream().limit(3).toList();
         ClusterConfig config = writers.getFirst().node().ring().members().config();
         if (cluster.plan.steps().stream().noneMatch(PlanStep.ConditionalClient.class::isInstance)
-                || config.r() + config.w() <= config.n()
-                // A single owner needs no messages, and writes many times before a rival is heard.
-                || config.n() == 1) {
+                || config.r() + config.w() <= config.n()) {
             return;
         }
         cluster.members()
                 .forEach(other ->
                         cluster.network.links().slow(writers.getLast().index, other.index, 2));
-        writers.forEach(node -> keepWriting(node, config.w()));
+        writers.forEach(node -> keepWriting(node, config));
         runFor.accept(3_000);
         cluster.network.links().heal();
         InvariantViolation.check(
@@ -68,7 +66,7 @@ public final class StarvationChecker {
         }
     }
 
-    private void keepWriting(SimNode node, int w) {
+    private void keepWriting(SimNode node, ClusterConfig config) {
         PlanStep.Request request =
                 new PlanStep.Request(
                         cluster.loop.nowMillis(),
@@ -86,13 +84,14 @@ public final class StarvationChecker {
                         cluster.keys.get(key),
                         new ValueToWrite(request.value(), Cell.DEFAULT_CONTENT_TYPE, 0),
                         _ -> true);
+        // A single owner needs no messages, and writes many times before a rival is heard.
+        int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
         Consumer<WriteOutcome> next =
                 outcome -> {
                     int overtaking = written - writtenBefore;
                     InvariantViolation.check(
-                            outcome instanceof WriteOutcome.Written
-                                    && overtaking <= MAX_OVERTAKING_WRITES,
+                            outcome instanceof WriteOutcome.Written && overtaking <= maxOvertaking,
                             "P18",
                             () ->
                                     "a writer at "
@@ -103,7 +102,7 @@ public final class StarvationChecker {
                                             + outcome);
                     written++;
                     if (begun < WRITES) {
-                        keepWriting(node, w);
+                        keepWriting(node, config);
                     }
                 };
         cluster.loop.at(
@@ -115,7 +114,7 @@ public final class StarvationChecker {
                                 .conditions()
                                 .writeIf(
                                         write,
-                                        new OperationOptions(w, QuorumMode.STRICT, 1_000),
+                                        new OperationOptions(config.w(), QuorumMode.STRICT, 1_000),
                                         history.beginWrite(request, write.condition())
                                                 .andThen(next)));
     }
