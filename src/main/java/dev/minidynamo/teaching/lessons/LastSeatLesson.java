@@ -144,8 +144,8 @@ final class LastSeatLesson {
 
         script.step(
                 "{1} stores Ann's name as a proposal, which also needs {w} of {n} nodes. Bob's"
-                        + " write arrives, and waits for its turn, because a higher ballot would"
-                        + " interrupt ballot 1.");
+                        + " write arrives, finds ballot 1 and waits, because a higher ballot would"
+                        + " interrupt it.");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
         script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, ANN));
 

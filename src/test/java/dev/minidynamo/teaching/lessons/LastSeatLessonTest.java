@@ -48,8 +48,9 @@ class LastSeatLessonTest {
                         message.from() == owners.get(1)
                                 && message.label().equals("ballot?")
                                 && message.sent() <= recording.steps().get(5).to());
-        assertThat(sentences(5))
-                .anyMatch(text -> text.startsWith(annsNode + " to " + bobsNode + ": wait"));
+        assertThat(sentences(6))
+                .as("Bob's node stores no ballot, and tells the others of its rival")
+                .anyMatch(text -> text.matches(bobsNode + " to n.: let us take turns.*"));
         assertStep(6, "he gets the status 412", "Ann: done, Bob: 412", "Ann");
         assertThat(held(6, 1)).containsOnly("1: ballot by " + annsNode);
         assertThat(held(6, 2)).containsOnly("cleared proposal");

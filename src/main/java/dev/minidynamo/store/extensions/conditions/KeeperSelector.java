@@ -21,9 +21,6 @@ final class KeeperSelector {
     /** How long a late reply counts against an owner. */
     private static final long LATE_MILLIS = 1_000;
 
-    /** No place has this ticket, so ending it changes nothing. */
-    private static final long NO_TICKET = 0;
-
     private final NodeContext node;
     private final MemberSupport support;
     private final WriterTiming timing;
@@ -60,7 +57,7 @@ final class KeeperSelector {
         node.transport()
                 .send(
                         owner,
-                        new Request.EndTurn(key, NO_TICKET),
+                        new Request.EndTurn(key, Request.Turn.NO_TICKET),
                         Transport.Priority.CLIENT,
                         TurnKeeper.MAX_KEEP_MILLIS,
                         reply -> {

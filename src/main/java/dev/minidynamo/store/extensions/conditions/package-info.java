@@ -7,8 +7,9 @@
  *       to propose for a client. Safety depends on these classes alone, and on their {@code
  *       StrictRounds}.
  *   <li>Waiting: {@code AttemptRunner} repeats attempts. A request waits for earlier requests of
- *       its node in a {@code WriterQueue}, and for other nodes at the {@code TurnKeeper}. {@code
- *       BallotBackoff} covers the cases in which two writers still go ahead at once.
+ *       its node in a {@code WriterQueue}, and for other nodes at the {@code TurnKeeper}, but only
+ *       for {@code ContendedKeys}. {@code BallotBackoff} covers the cases in which two writers
+ *       still go ahead at once.
  *   <li>Upkeep: {@code ProposalSweeper} finishes what dead coordinators have left, and {@code
  *       MemberSupport} knows which members run an older release.
  * </ol>

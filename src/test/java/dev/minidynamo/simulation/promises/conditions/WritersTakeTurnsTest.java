@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Collections;
@@ -73,6 +74,41 @@ class WritersTakeTurnsTest {
                             USUAL,
                             _ -> keepWriting(node, condition));
         }
+    }
+
+    /** Lets all nodes take turns from now on, as they do after two writers have met. */
+    private static void announceRival(Story story) {
+        Request.Turn news = new Request.GrantTurn(SEAT, Request.Turn.NO_TICKET);
+        for (int node : story.nodes()) {
+            story.runAt(
+                    node, at -> at.extensions().conditions().handle(SimClusterSpec.id(N1), news));
+        }
+        story.waitFor(1);
+    }
+
+    private Set<Integer> receiversOf(Class<? extends Request> kind) {
+        Set<Integer> receivers = new TreeSet<>();
+        story.decideFates((to, request) -> {
+            if (kind.isInstance(request)) {
+                receivers.add(to);
+            }
+            return RequestFate.SENT;
+        });
+        return receivers;
+    }
+
+    @Test
+    void theWritersOfOneNodeSendNoMessageAboutTurnsOnceTheirRivalsAreGone() {
+        Set<Integer> whileContended = receiversOf(Request.Turn.class);
+        burst(6);
+        assertThat(whileContended).contains(keeper);
+        story.waitFor(seconds(3));
+
+        Set<Integer> afterwards = receiversOf(Request.Turn.class);
+        answersOf(List.of(write(near, PRESENT), write(near, PRESENT)));
+        assertThat(story.waitForAnswer(write(near, ABSENT), seconds(1))).hasFailedItsCondition();
+
+        assertThat(afterwards).isEmpty();
     }
 
     @Test
@@ -185,6 +221,7 @@ class WritersTakeTurnsTest {
 
     @Test
     void aPausedKeeperDoesNotUseUpAShortTimeout() {
+        announceRival(story);
         story.pauseFor(keeper, seconds(1));
 
         assertThat(
@@ -202,6 +239,7 @@ class WritersTakeTurnsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPausedOrSlowKeeperDelaysAQueueOnlyOnce(boolean paused) {
+        announceRival(story);
         if (paused) {
             story.pauseFor(keeper, seconds(3));
         } else {
@@ -215,11 +253,15 @@ class WritersTakeTurnsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {45, 100})
-    void theFirstBurstOnManyNodesWithSlowDisksLeavesNoWriteUndecided(int syncMillis) {
+    @CsvSource({"45, true, 0", "100, true, 0", "45, false, 1", "100, false, 1"})
+    void onManyNodesWithSlowDisksOnlyTheFirstCollisionLeavesAWriteUndecided(
+            int syncMillis, boolean takeTurns, int maxUndecided) {
         Story large = Story.ofNodes(7).start();
         large.put(N1, SEAT, "free", w(3, STRICT));
         large.nodes().forEach(node -> large.disk(node).setSyncMillis(syncMillis));
+        if (takeTurns) {
+            announceRival(large);
+        }
 
         List<PendingAnswer<WriteOutcome>> writes =
                 IntStream.range(0, 21)
@@ -234,23 +276,20 @@ class WritersTakeTurnsTest {
                         outcome instanceof WriteOutcome.Rejected rejected
                                 ? rejected.why()
                                 : outcome.getClass().getSimpleName())
-                .allMatch(result ->
-                        result.equals("Written") || result.contains("other conditional writes"));
+                .filteredOn(result ->
+                        !result.equals("Written") && !result.contains("other conditional writes"))
+                .hasSizeLessThanOrEqualTo(maxUndecided)
+                .isSubsetOf("Unsettled");
     }
 
     @Test
     void aKeeperThatIsQuickAgainIsAskedAgain() {
+        announceRival(story);
         story.pauseFor(keeper, 300);
         story.waitForAnswer(write(near, PRESENT), seconds(1));
         story.waitFor(100);
         story.waitForAnswer(write(near, PRESENT), seconds(1));
-        Set<Integer> asked = new TreeSet<>();
-        story.decideFates((to, request) -> {
-            if (request instanceof Request.AskTurn) {
-                asked.add(to);
-            }
-            return RequestFate.SENT;
-        });
+        Set<Integer> asked = receiversOf(Request.AskTurn.class);
 
         assertThat(story.waitForAnswer(write(near, PRESENT), seconds(1))).isWritten();
         assertThat(asked).containsExactly(keeper);
@@ -258,6 +297,7 @@ class WritersTakeTurnsTest {
 
     @Test
     void aWriterWhoseTimeEndsJustAfterItsNodeGotTheTurnNamesTheContention() {
+        announceRival(story);
         story.nodes().forEach(node -> story.disk(node).setSyncMillis(50));
         write(keeper, PRESENT);
         story.waitFor(10);
@@ -277,6 +317,7 @@ class WritersTakeTurnsTest {
 
     @Test
     void aLateGrantForAnEarlierTicketGivesNoTurn() {
+        announceRival(story);
         story.waitForAnswer(write(near, PRESENT), seconds(1));
         story.waitFor(20);
         Request.Turn ask = new Request.AskTurn(SEAT, 1, 1_000);
@@ -298,15 +339,15 @@ class WritersTakeTurnsTest {
     void anOlderReleaseGetsNoMessageAboutTurns() {
         SimNodeTools.setKnowsTurns(story.machine(keeper), false);
         story.waitFor(seconds(2));
-        Set<Integer> receivers = new TreeSet<>();
-        story.decideFates((to, request) -> {
-            if (request instanceof Request.Turn) {
-                receivers.add(to);
-            }
-            return RequestFate.SENT;
-        });
+        Set<Integer> receivers = receiversOf(Request.Turn.class);
 
-        assertThat(answersOf(List.of(write(near, PRESENT), write(far, PRESENT))))
+        assertThat(
+                        answersOf(
+                                List.of(
+                                        write(near, PRESENT),
+                                        write(far, PRESENT),
+                                        write(near, PRESENT),
+                                        write(far, PRESENT))))
                 .allMatch(WriteOutcome.Written.class::isInstance);
         assertThat(receivers).contains(near).doesNotContain(keeper);
     }
