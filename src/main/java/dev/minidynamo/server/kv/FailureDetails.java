@@ -7,6 +7,7 @@ import dev.minidynamo.store.extensions.batches.BatchListener;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.replica.Replica;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ final class FailureDetails {
             case WriteOutcome.Unsettled unsettled ->
                     "the write may have taken effect, or may do so later: "
                             + unsettled.why()
+                            + lastingRefusal(write.replicas())
                             + "; "
                             + REPEAT_CONDITION;
             case WriteOutcome.Rejected rejected ->
@@ -63,10 +65,11 @@ final class FailureDetails {
                                     ? advice(write.replicas())
                                     : "; " + rejected.advice());
             case WriteOutcome.Indeterminate failed ->
-                    "too few replicas acknowledged the write (%d acknowledged, W=%d), but it may still become visible; %s"
+                    "too few replicas acknowledged the write (%d acknowledged, W=%d), but it may still become visible%s; %s"
                             .formatted(
                                     failed.acks(),
                                     failed.needed(),
+                                    lastingRefusal(write.replicas()),
                                     howToRetry(failed.repeatWith()));
             case WriteOutcome.DiskFull failed -> ofFullReplicas(failed);
         };
@@ -107,9 +110,32 @@ final class FailureDetails {
         if (anyRefused(replicas, Reply.Reason.CLOCK_AHEAD)) {
             return "; synchronise the clocks of the nodes, and then retry";
         }
+        String refusal = lastingRefusal(replicas);
+        if (!refusal.isEmpty()) {
+            return refusal + "; " + CHECK_NODES;
+        }
         return anyRefused(replicas, Reply.Reason.NOT_SYNCHRONISED)
                 ? "; a replica is still catching up, so retry later; " + CHECK_NODES
                 : "; retry, if possible at another node; " + CHECK_NODES;
+    }
+
+    /**
+     * Returns a clause with the cause if a replica has refused this node's address or data folder,
+     * and otherwise an empty text. Such a refusal has the same reason as that of a replica that is
+     * catching up, but it lasts until an operator acts.
+     */
+    private static String lastingRefusal(List<ReplicaAnswer> replicas) {
+        return replicas.stream()
+                .filter(replica -> replica.refusal() == Reply.Reason.NOT_SYNCHRONISED)
+                .filter(replica -> !replica.detail().endsWith(Replica.MAY_NOT_ANSWER.detail()))
+                .map(replica -> "; " + causeAt(replica))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String causeAt(ReplicaAnswer replica) {
+        String reason = replica.refusal() + ": ";
+        return "at " + replica.node() + ", " + replica.detail().substring(reason.length());
     }
 
     private static boolean anyRefused(List<ReplicaAnswer> replicas, Reply.Reason reason) {
@@ -126,11 +152,9 @@ final class FailureDetails {
 
     /** Returns the first replica that has no space, with the reason that it gave. */
     private static String whyFull(List<ReplicaAnswer> replicas) {
-        String reason = Reply.Reason.DISK_FULL + ": ";
         return replicas.stream()
-                .filter(replica -> replica.detail().startsWith(reason))
-                .map(replica ->
-                        "at " + replica.node() + ", " + replica.detail().substring(reason.length()))
+                .filter(replica -> replica.refusal() == Reply.Reason.DISK_FULL)
+                .map(FailureDetails::causeAt)
                 .findFirst()
                 .orElse("the disk is full");
     }

@@ -149,7 +149,12 @@ public final class SenderCheck {
         Reply refusal =
                 new Reply.Refused(
                         Reply.Reason.NOT_SYNCHRONISED,
-                        self + " looks for " + sender + " at " + addresses.addressOf(sender));
+                        self
+                                + " looks for "
+                                + sender
+                                + " at "
+                                + addresses.addressOf(sender)
+                                + ", and refuses its requests from another address");
         return (from, request, onReply) -> {
             if (request.isGossip()) {
                 handler.handle(from, request, onReply);

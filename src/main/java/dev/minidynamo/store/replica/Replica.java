@@ -44,7 +44,9 @@ public final class Replica {
 
     static final Reply DISK_HANGS =
             new Reply.Refused(Reason.OVERLOADED, "the disk does not answer");
-    static final Reply MAY_NOT_ANSWER =
+
+    /** The refusal of a replica that is catching up. */
+    public static final Reply.Refused MAY_NOT_ANSWER =
             new Reply.Refused(Reason.NOT_SYNCHRONISED, "this replica has not caught up yet");
 
     /** Bounds the memory for refusals to some hundred kilobytes. */

@@ -2,11 +2,15 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.coordinator.operation.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Round;
 import dev.minidynamo.store.coordinator.operation.ReplicaAnswersReport.Step;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.model.HiddenKey;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.replica.Replica;
 
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +46,37 @@ class FailureDetailsTest {
     void onlyAPutCreatesAMissingKey() {
         assertThat(FailureDetails.of(new WriteOutcome.ConditionFailed(null, CONDITIONAL)))
                 .endsWith("send a PUT with If-None-Match: *");
+    }
+
+    private static ReplicaAnswersReport refusedWith(String detail) {
+        Reply.Reason reason = Reply.Reason.NOT_SYNCHRONISED;
+        ReplicaAnswer answer =
+                new ReplicaAnswer(
+                        new NodeId("n1"),
+                        null,
+                        ReplicaAnswer.Kind.REFUSED,
+                        null,
+                        0,
+                        reason,
+                        reason + ": " + detail);
+        return new ReplicaAnswersReport(true, new Round(2, List.of(answer)), Round.NONE);
+    }
+
+    @Test
+    void aWriteThatIsRefusedForAnAddressIsNotToldToWait() {
+        ReplicaAnswersReport refused = refusedWith("n1 looks for n4 at a:1");
+        assertThat(
+                        List.of(
+                                new WriteOutcome.Rejected("too few", 3, 2, refused),
+                                new WriteOutcome.Unsettled("too few", 2, refused),
+                                new WriteOutcome.Indeterminate(1, 2, null, refused)))
+                .allSatisfy(write ->
+                        assertThat(FailureDetails.of(write))
+                                .contains("n1 looks for n4 at a:1")
+                                .doesNotContain("catching up"));
+
+        ReplicaAnswersReport behind = refusedWith(Replica.MAY_NOT_ANSWER.detail());
+        assertThat(FailureDetails.of(new WriteOutcome.Rejected("too few", 3, 2, behind)))
+                .contains("a replica is still catching up");
     }
 }
