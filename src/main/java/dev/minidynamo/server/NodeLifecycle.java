@@ -41,6 +41,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final long drainMillis;
     private final NodesFileDifference.Source fileSource;
     private Scheduler.Timer outageLogTimer = () -> {};
+    private String settings = "";
     private volatile boolean running;
 
     NodeLifecycle(
@@ -66,6 +67,8 @@ public class NodeLifecycle implements SmartLifecycle {
                 loopCaller.await(ready -> {
                     transport.connect(node.ring().members().config(), node, linkFaults);
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
+                    settings = node.ring().members().config().describeSettings();
+                    node.gossip().onChange(_ -> logNewSettings());
                     node.gossip().onLeft(this::endProcess);
                     node.gossip().addresses().onMove(fileSource, this::follow);
                     node.store().startWarnings().forEach(warning -> LOG.warn("{}", warning));
@@ -89,6 +92,14 @@ public class NodeLifecycle implements SmartLifecycle {
     private void follow(ClusterConfig.Member moved) {
         LOG.info("{} has moved to {}.", moved.id(), moved.address());
         transport.move(moved);
+    }
+
+    private void logNewSettings() {
+        String before = settings;
+        settings = node.ring().members().config().describeSettings();
+        if (!settings.equals(before)) {
+            LOG.info("The settings of the ring have changed from {} to {}.", before, settings);
+        }
     }
 
     private static void logFileDifference(String difference) {

@@ -20,6 +20,12 @@ public record NodeProblem(String subject, String text) {
     /** The subject if the other members send their requests for this node to another address. */
     public static final String ADDRESS = "address";
 
+    /** The subject if this node refuses a member, because its file has another address for it. */
+    public static final String LISTED_ADDRESS = "listed address";
+
+    /** The subject if this node reaches other members, but none of them reaches it. */
+    public static final String UNREACHED = "unreached";
+
     /** The subject if a new machine cannot catch up, because members use the old address. */
     public static final String REPLACEMENT = "replacement";
 

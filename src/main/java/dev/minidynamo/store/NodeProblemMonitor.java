@@ -159,6 +159,8 @@ public final class NodeProblemMonitor {
 
     private void checkRing() {
         add(NodeProblem.ADDRESS, SHORT_MILLIS, addresses.bypassProblem());
+        add(NodeProblem.LISTED_ADDRESS, SHORT_MILLIS, addresses.listedAddressProblem());
+        add(NodeProblem.UNREACHED, LONG_MILLIS, addresses.unreachedProblem());
         add(NodeProblem.NODES_FILE, 0, ringChanges.fileRefusal());
         String objection = ringChanges.objection();
         if (!objection.isEmpty()) { // It names how much is left, so it changes with any progress.

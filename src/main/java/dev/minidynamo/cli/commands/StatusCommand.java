@@ -100,7 +100,13 @@ public final class StatusCommand extends AbstractRingCommand {
         explainHiddenHints(reports.values());
         processesToStop(reports.values()).forEach(this::warnInResult);
         problems(reports.values(), NodeProblem.REPLACEMENT).forEach(this::warnInResult);
+        problems(reports.values(), NodeProblem.LISTED_ADDRESS).forEach(this::warnInResult);
+        problems(reports.values(), NodeProblem.UNREACHED).forEach(this::warnInResult);
         problems(reports.values(), NodeProblem.OLD_RELEASE).forEach(this::warnInResult);
+        reports.values().stream()
+                .flatMap(report -> IgnoredSettings.in(report.nodesFileDifference()).stream())
+                .distinct()
+                .forEach(ignored -> warnInResult(ignored.upgradeWarning()));
         if (difference != null) {
             warnInResult("The versions differ: " + difference + ".");
         }

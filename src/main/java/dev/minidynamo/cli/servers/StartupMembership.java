@@ -187,8 +187,7 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
         if (given == null || !saved.contains(id) || !isAt(saved.config().member(id), given)) {
             return updated;
         }
-        Membership kept = Membership.of(updated).withAddressOf(saved.config().member(id));
-        return kept == null ? updated : kept.config();
+        return Membership.of(updated).withMoves(List.of(saved.config().member(id))).config();
     }
 
     /**

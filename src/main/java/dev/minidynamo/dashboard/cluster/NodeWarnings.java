@@ -18,6 +18,8 @@ public record NodeWarnings(ClusterSnapshot snapshot) {
             Set.of(
                     NodeProblem.FOLDER,
                     NodeProblem.NODES_FILE,
+                    NodeProblem.LISTED_ADDRESS,
+                    NodeProblem.UNREACHED,
                     NodeProblem.RING_CHANGE,
                     NodeProblem.MEMORY,
                     NodeProblem.CLOCK,

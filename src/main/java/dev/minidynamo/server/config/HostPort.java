@@ -147,7 +147,7 @@ public record HostPort(String host, int port) {
     }
 
     /** Whether the port is free. */
-    boolean isFree() {
+    public boolean isFree() {
         try {
             return !isTaken(new InetSocketAddress(host, port));
         } catch (IOException e) {

@@ -249,25 +249,19 @@ public final class MemberAddresses implements PeerRoutes {
                         .filter(member -> next.contains(member.id()))
                         .toList();
         Membership updated = next.withAddressesOf(known);
-        return file.ids().contains(self) ? moved(updated, file.member(self)) : updated;
+        return file.ids().contains(self) ? updated.withMoves(List.of(file.member(self))) : updated;
     }
 
     /** Returns the current ring with the addresses that {@link AddressRule} chooses. */
     Membership withChosenAddresses() {
-        Membership chosen = ring.members();
+        List<Member> moves = new ArrayList<>();
         for (NodeId id : ring.peersOf(self)) {
             Member claim = otherClaimOf(id);
             if (claim != null && AddressRule.choose(factsOf(claim)).equals(claim.address())) {
-                chosen = moved(chosen, claim);
+                moves.add(claim);
             }
         }
-        return chosen;
-    }
-
-    /** Leaves the ring as it is if another member has the address. */
-    private static Membership moved(Membership members, Member member) {
-        Membership next = members.withAddressOf(member);
-        return next == null ? members : next;
+        return moves.isEmpty() ? ring.members() : ring.members().withMoves(moves);
     }
 
     private AddressRule.Facts factsOf(Member claim) {
@@ -340,7 +334,60 @@ public final class MemberAddresses implements PeerRoutes {
         return others;
     }
 
+    /**
+     * Returns what the operator has to do if {@code nodes.json} keeps this node at an address at
+     * which a member does not answer, while the member calls from another one. Otherwise returns an
+     * empty text.
+     */
+    public String listedAddressProblem() {
+        List<String> sentences = new ArrayList<>();
+        for (NodeId id : ring.peersOf(self)) {
+            Member claim = otherClaimOf(id);
+            if (claim != null
+                    && isListed(id)
+                    && failureDetector.liveness(id) == Liveness.DOWN
+                    && peer(id).callsFromElsewhere()) {
+                sentences.add(
+                        id
+                                + " does not answer at "
+                                + addressOf(id)
+                                + ", its address in nodes.json, and this node refuses the process"
+                                + " that runs as "
+                                + id
+                                + " at "
+                                + claim.address()
+                                + ". If that process is on a machine that was replaced, stop it."
+                                + " Otherwise, "
+                                + NodesFileDifference.addressAdvice(claim, source));
+            }
+        }
+        return String.join(" ", sentences);
+    }
+
     // ---- the address of this node
+
+    /**
+     * Returns what the operator has to do if members answer this node, but none of them calls it.
+     * Otherwise returns an empty text. The address on which the process listens would not show
+     * this, because it may be a wildcard, or lie behind a mapped port.
+     */
+    public String unreachedProblem() {
+        List<Peer> others = ring.peersOf(self).stream().map(this::peer).toList();
+        if (!ring.contains(self)
+                || isBypassed()
+                || others.stream().noneMatch(peer -> peer.onlyAnsweringTicks >= PATIENCE_TICKS)
+                || others.stream()
+                        .anyMatch(peer -> peer.sendsHeartbeats() || peer.callsFromElsewhere())) {
+            return "";
+        }
+        return "No member reaches "
+                + self
+                + " at "
+                + addressOf(self)
+                + ", although this node reaches them. Check --listen and the firewall. If the node"
+                + " has moved, list it with its new address in every nodes.json, give it that file"
+                + " too, and restart each node that has the file.";
+    }
 
     @Override
     public List<NodeId> lookingElsewhere() {

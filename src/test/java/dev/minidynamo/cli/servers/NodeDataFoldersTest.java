@@ -173,4 +173,27 @@ class NodeDataFoldersTest {
         when(info.commandLine()).thenReturn(Optional.ofNullable(line));
         return info;
     }
+
+    @Test
+    void aNodeThatJoinedMakesRoomForTheNodesOfALargerFile() throws IOException {
+        ClusterConfig three = at(21_100, 2, 2);
+        Membership last = Membership.of(three).with(local("extra", 21_104));
+        write("extra", last);
+        ClusterConfig five =
+                Membership.of(three).with(local("n4", 21_104)).with(local("n5", 21_105)).config();
+
+        assertThat(addresses(folders.members(last, five))).last().isNotIn(addresses(five));
+    }
+
+    @Test
+    void aMemberWithoutAFolderHereKeepsAFileFromListingIt() throws IOException {
+        write("n1", THREE);
+        write("n2", THREE);
+        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n4"))).isTrue();
+        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n3"))).isFalse();
+    }
+
+    private static ClusterConfig.Member local(String id, int port) {
+        return new ClusterConfig.Member(new NodeId(id), "127.0.0.1:" + port, "", null);
+    }
 }

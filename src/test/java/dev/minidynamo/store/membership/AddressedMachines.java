@@ -9,6 +9,7 @@ import dev.minidynamo.simulation.story.PendingAnswer;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.membership.NodesFileDifference.Source;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
@@ -26,17 +27,18 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +47,7 @@ import java.util.stream.Stream;
  */
 final class AddressedMachines {
 
-    private static final int COUNT = 6;
+    private static final int COUNT = 12;
 
     private final List<Machine> machines = new ArrayList<>();
     private final SimCluster cluster;
@@ -114,7 +116,7 @@ final class AddressedMachines {
 
     final class Machine {
 
-        final Member member;
+        Member member;
         final SimNode host;
 
         /** What the running process has advised about members that run twice. */
@@ -145,20 +147,47 @@ final class AddressedMachines {
         /** Starts or restarts the node with a {@code nodes.json} that lists these machines. */
         void startWithFile(Machine... listed) {
             List<Member> members = Stream.of(listed).map(machine -> machine.member).toList();
-            file = cluster.spec.config().withNodes(members);
+            startWithFile(cluster.spec.config().withNodes(members));
+        }
+
+        void startWithFile(ClusterConfig config) {
+            file = config;
             source = Source.FILE;
+            restart();
+        }
+
+        /** Starts a new node as {@code --join} does, but does not add it to the ring. */
+        void startWithoutFile(Machine seed) {
+            file = seed.node().ring().members().config();
+            source = Source.MEMBERS;
             restart();
         }
 
         /** Starts the node without a file, and adds it to the ring of another one. */
         void join(Machine seed) {
-            file = seed.node().ring().members().config();
-            source = Source.MEMBERS;
-            restart();
-            Membership next = seed.node().ring().members().with(member);
-            String objection = seed.ask((node, done) -> node.ringChanges().change(next, done));
-            assertThat(objection).isEmpty();
+            startWithoutFile(seed);
+            assertThat(seed.changeRing(ring -> ring.with(member))).isEmpty();
             waitFor(seconds(8));
+        }
+
+        /** Asks for a change of the ring; returns the objection, or an empty text. */
+        String changeRing(UnaryOperator<Membership> change) {
+            return ask((node, done) ->
+                    node.ringChanges().change(change.apply(node.ring().members()), done));
+        }
+
+        boolean hasFile() {
+            return source == Source.FILE;
+        }
+
+        /** Gives the machine another address. A file that it has still names the former one. */
+        void moveTo(String address) {
+            member = new Member(member.id(), address, "", null);
+        }
+
+        /** Returns the texts of the node's lasting problems. */
+        List<String> problems() {
+            return node().problemMonitor().problems().stream().map(NodeProblem::text).toList();
         }
 
         /** A node that has joined starts with its saved ring, as it does if no seed answers. */
@@ -228,7 +257,8 @@ final class AddressedMachines {
                             given.hints(),
                             given.antiEntropy(),
                             given.coordinator());
-            return SimNodeFactory.PRODUCTION.assembly(options, ports.withRemote(transport(ports)));
+            // The cache of the other simulations would keep a ring for each choice of addresses.
+            return new NodeAssembly(options, ports.withRemote(transport(ports)));
         }
 
         private Transport transport(NodeEnvironment ports) {
@@ -236,22 +266,42 @@ final class AddressedMachines {
                 Machine target =
                         machines.stream()
                                 .filter(machine -> machine.address().equals(connections.get(to)))
-                                .findFirst()
+                                .max(Comparator.comparing(machine -> machine.node() != null))
                                 .orElse(null);
-                if (target == null || (!sharesRings && request instanceof Request.ShareRing)) {
-                    Reply failed = new Reply.Failed(Reply.Failure.NOT_SENT, "");
+                boolean isSent =
+                        connections.containsKey(to)
+                                && (sharesRings || !(request instanceof Request.ShareRing));
+                if (target == null || !isSent) {
+                    Reply failed =
+                            new Reply.Failed(
+                                    isSent ? Reply.Failure.UNREACHABLE : Reply.Failure.NOT_SENT,
+                                    "");
                     ports.scheduler().execute(() -> onReply.accept(failed));
                 } else {
-                    ports.remote()
-                            .send(target.receiver.host.id, request, priority, timeout, onReply);
+                    Machine reached = target.receiver;
+                    Consumer<Reply> checked = reply -> onReply.accept(reached.asReplyOf(to, reply));
+                    ports.remote().send(reached.host.id, request, priority, timeout, checked);
                 }
             };
+        }
+
+        /**
+         * Checks who has answered, as {@code PeerConnection} does. Otherwise one member would
+         * acknowledge the writes for another. The refusal of a whole batch names no sender.
+         */
+        private Reply asReplyOf(NodeId asked, Reply reply) {
+            return member.id().equals(asked)
+                            || reply instanceof Reply.Failed
+                            || reply.isRefusal(Reply.Reason.RING_MISMATCH)
+                    ? reply
+                    : new Reply.Failed(Reply.Failure.BROKEN, member.id() + " answered");
         }
 
         private void connect(Node node) {
             advice.clear();
             connections.clear();
             connectToNewMembers(node.ring().members());
+            node.ringChanges().setFileSource(source);
             node.gossip().onChange(this::connectToNewMembers);
             node.gossip()
                     .addresses()

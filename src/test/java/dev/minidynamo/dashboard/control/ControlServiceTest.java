@@ -1,0 +1,84 @@
+package dev.minidynamo.dashboard.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A new node that may have joined must not be left behind as a dead member. */
+class ControlServiceTest {
+
+    private static final NodeId N2 = new NodeId("n2");
+
+    private final ProcessSupervisor supervisor = mock();
+    private final ClusterPoller poller = mock();
+    private final NodeProcessControl node = mock();
+    private final ControlService control =
+            new ControlService(supervisor, mock(), mock(), poller, mock());
+
+    private ClusterSnapshot snapshot = withMembers("n1");
+
+    private static ClusterSnapshot withMembers(String... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(new NodeId(id), id + ":1", "", null))
+                        .toList();
+        return new ClusterSnapshot(
+                0, new Ring(new ClusterConfig("demo", members, 1, 1, 1, 1)), List.of(), List.of());
+    }
+
+    @BeforeEach
+    void planTheNode() {
+        when(poller.snapshot()).thenAnswer(_ -> snapshot);
+        when(supervisor.add(any(), any())).thenReturn(node);
+        when(node.id()).thenReturn(N2);
+    }
+
+    private void nodeIs(ProcessState state) {
+        when(node.view())
+                .thenReturn(new NodeProcessView(N2, "n2:1", state, null, 0, null, 0, "", true));
+    }
+
+    @Test
+    void aNodeThatTakesTooLongKeepsRunning() {
+        nodeIs(ProcessState.UP);
+
+        assertThatThrownBy(() -> control.add("n2", Duration.ZERO))
+                .hasMessageContaining("keeps trying");
+
+        verify(node, never()).stop();
+        verify(supervisor, never()).remove(any());
+    }
+
+    @Test
+    void aNodeThatCrashesJustAsItJoinsIsStartedAgain() {
+        nodeIs(ProcessState.CRASHED);
+        doAnswer(_ -> snapshot = withMembers("n1", "n2")).when(node).stop();
+
+        assertThat(control.add("n2")).startsWith("n2 has joined");
+
+        verify(node).act(NodeProcessControl.Action.RESTART);
+        verify(supervisor, never()).remove(any());
+    }
+}

@@ -1,0 +1,99 @@
+package dev.minidynamo.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.system.support.HostedProgram;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RunningProgram;
+import dev.minidynamo.system.support.TestRequests;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The cluster of one command can still be configured after a node has joined and left. */
+class ChangedClusterIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final RealFolder folder = RealFolder.create();
+    private final TestRequests requests = new TestRequests(null);
+    private final int port =
+            Stream.generate(() -> RealFolder.freePorts(1).getFirst())
+                    .filter(first -> IntStream.range(first, first + 4).allMatch(RealFolder::isFree))
+                    .findFirst()
+                    .orElseThrow();
+    private RunningProgram program;
+    private int starts;
+
+    @AfterEach
+    void stop() throws IOException {
+        program.terminate();
+        requests.close();
+        folder.remove();
+    }
+
+    private void start(String... flags) {
+        if (program != null) {
+            program.terminate();
+        }
+        List<String> arguments = new ArrayList<>(List.of(flags));
+        arguments.add("--data-dir=" + folder.path().resolve("data"));
+        String log = "start" + ++starts + ".log";
+        program = HostedProgram.start(arguments, folder.path().resolve(log));
+        await().atMost(PATIENCE)
+                .until(() -> folder.read(log).contains("Dashboard: ") || !program.isAlive());
+        assertThat(folder.read(log)).contains("Dashboard: ");
+    }
+
+    private String url(int node) {
+        return "http://127.0.0.1:" + (port + node);
+    }
+
+    private void press(String path) {
+        await().atMost(PATIENCE)
+                .until(() ->
+                        requests.send("POST", url(0) + "/control/" + path, "", "Origin", url(0))
+                                        .statusCode()
+                                == 200);
+    }
+
+    private void awaitRing(Predicate<MembersReport> condition) {
+        await().atMost(PATIENCE)
+                .until(
+                        () ->
+                                JsonMapping.MAPPER.readValue(
+                                        requests.send("GET", url(1) + "/admin/ring", null).body(),
+                                        MembersReport.class),
+                        ring -> ring.settled() && condition.test(ring));
+    }
+
+    @Test
+    void theClusterGrowsByTheFlagAndTakesTheSettingsOfAFile() {
+        start("--config=none", "--port=" + port, "--nodes=1");
+        assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
+        press("nodes");
+        press("nodes/n2/remove");
+        awaitRing(ring -> ring.nodes().size() == 1);
+
+        start("--config=none", "--port=" + port, "--nodes=2");
+        awaitRing(ring -> ring.nodes().size() == 2);
+
+        folder.write("nodes.json", new DefaultCluster(2, port).json().replace("cart/", "todo/"));
+        start("--config=" + folder.path().resolve("nodes.json"), "--listen=127.0.0.1:" + port);
+        awaitRing(ring -> ring.n() == 2 && ring.siblings().equals(List.of("todo/")));
+        assertThat(requests.send("GET", url(2) + "/kv/lunch?r=2", null).body()).isEqualTo("soup");
+        assertThat(folder.read("start3.log")).contains("The settings of the ring have changed");
+    }
+}
