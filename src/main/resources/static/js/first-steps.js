@@ -2,11 +2,12 @@
 import { on } from "./bus.js";
 import { keep, recall } from "./storage.js";
 
-const STEPS = ["traffic", "kill", "restart", "import"];
+const STEPS = ["traffic", "kill", "restart", "import", "fallback"];
 const done = new Set(recall("first-steps")?.split(" "));
 
 export function startFirstSteps() {
   rememberEverything();
+  on("acted", (form) => form.matches(".start-traffic") && document.getElementById("traffic").focus()); // its button disappears
   const steps = document.getElementById("first-steps");
   if (!steps) return;
   const close = document.getElementById("close-steps");
@@ -31,6 +32,7 @@ function rememberEverything() {
 function follow(steps) {
   const conditions = [...document.querySelectorAll(".node")].map((card) => card.dataset.condition);
   if (document.getElementById("traffic").ariaChecked === "true") finish("traffic");
+  if (document.getElementById("story")?.dataset.run === "handoff") finish("fallback");
   const killed = document.querySelector('.node[data-condition="down"]')?.dataset.node;
   if (killed && !done.has("kill")) keep("first-killed", killed);
   if (killed) finish("kill");

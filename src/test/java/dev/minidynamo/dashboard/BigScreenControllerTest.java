@@ -75,4 +75,18 @@ class BigScreenControllerTest extends AbstractDashboardTest {
         assertThat(Jsoup.parse(body(get("/big-screen"))).select(offer)).isEmpty();
         assertThat(Jsoup.parse(body(get("/"))).select(offer)).isEmpty();
     }
+
+    @Test
+    void bothConsolesNameAQuorumAndAModeThatAreNotTheDefault() throws Exception {
+        String live =
+                body(
+                        post("/console?operation=put&key=screen-w&value=tea&node=n1&w=3&mode=strict")
+                                .header("Host", "localhost")
+                                .header("Origin", "http://localhost"));
+
+        assertThat(Jsoup.parse(live).select(".asked").text())
+                .isEqualTo("Put screen-w through n1 (W=3, strict)");
+        assertThat(Jsoup.parse(body(get("/big-screen?key=screen-w"))).select(".request").text())
+                .isEqualTo("Strict put tea through n1 with W=3");
+    }
 }

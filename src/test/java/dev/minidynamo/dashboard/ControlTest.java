@@ -267,7 +267,8 @@ class ControlTest extends AbstractDashboardTest {
                         jsonPath("$.detail").value(startsWith("The scenario handoff is running")));
         mvc.perform(delete("/control/scenarios/handoff").with(OWN))
                 .andExpect(status().isAccepted());
-        await().until(() -> body(get("/?scenario=handoff")).contains("Aborted."));
+        await().untilAsserted(() ->
+                assertThat(body(get("/?scenario=handoff"))).contains("Aborted.", "Run again"));
     }
 
     @Test
@@ -312,7 +313,8 @@ class ControlTest extends AbstractDashboardTest {
                 assertThat(body(get("/"))).contains("Read every key through n1", "Next step"));
         mvc.perform(form("/control/scenarios/read-repair/abort"))
                 .andExpect(redirectedUrl("../../../?scenario=read-repair"));
-        await().until(() -> body(get("/?scenario=read-repair")).contains("Aborted."));
+        await().untilAsserted(() ->
+                assertThat(body(get("/?scenario=read-repair"))).contains("Aborted.", "Run again"));
     }
 
     @ParameterizedTest

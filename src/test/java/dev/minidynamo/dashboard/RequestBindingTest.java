@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.http.HttpMethod;
 
 /** Which parts of a request decide what the dashboard does. */
 @Tag("slow")
@@ -30,9 +32,17 @@ class RequestBindingTest extends AbstractDashboardTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/, keptExpiry", "/lookup, keptExpiry", "/big-screen, valueRequired"})
-    void aValueOfTheWrongTypeIsRefused(String path, String name) throws Exception {
-        mvc.perform(get(path).param(name, "stray-text"))
+    @CsvSource({
+        "POST, /console, keptExpiry",
+        "POST, /big-screen, valueRequired",
+        "GET, /big-screen, ifUnchanged"
+    })
+    void aValueOfTheWrongTypeIsRefused(String method, String path, String name) throws Exception {
+        mvc.perform(
+                        request(HttpMethod.valueOf(method), path)
+                                .header("Host", "localhost")
+                                .header("Origin", "http://localhost")
+                                .param(name, "stray-text"))
                 .andExpect(status().isBadRequest())
                 .andExpect(
                         jsonPath("$.detail").value("The field " + name + " has an invalid value."));

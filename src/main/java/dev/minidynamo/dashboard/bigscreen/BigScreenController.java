@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LastGet;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
@@ -130,22 +131,33 @@ public class BigScreenController {
     }
 
     @GetMapping("/" + PAGE)
-    String page(ConsoleFields form, Layout layout, Model model) {
-        Key key = follow(form, scenarios.panel(layout.scenario()));
+    String page(
+            ConsoleTarget target, ConsoleFields.Condition condition, Layout layout, Model model) {
+        return renderWithKey(ConsoleFields.afterRequest(target, condition), layout, model);
+    }
+
+    /** Waits until the nodes have reported the key of the page. */
+    private String renderWithKey(ConsoleFields fields, Layout layout, Model model) {
+        Key key = follow(fields.target(), scenarios.panel(layout.scenario()));
         if (key != null && !poller.snapshot().copies().covers(key)) {
             poller.look();
         }
-        return update(form, layout, model);
+        return render(fields, layout, model);
     }
 
     /** Returns the page without waiting for the nodes. */
     @GetMapping("/parts/" + PAGE)
-    String update(ConsoleFields fields, Layout layout, Model model) {
+    String update(
+            ConsoleTarget target, ConsoleFields.Condition condition, Layout layout, Model model) {
+        return render(ConsoleFields.afterRequest(target, condition), layout, model);
+    }
+
+    private String render(ConsoleFields fields, Layout layout, Model model) {
         Moment moment = hub.moment();
         ConsoleForm form = fields.request(moment.snapshot());
-        model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields, layout)))
+        model.addAllAttributes(Fragment.variablesOf(fragments(moment, fields.target(), layout)))
                 .addAttribute("showsRing", layout.showsRing())
-                .addAttribute("otherLayout", layout.addressOfOther(fields.encodedKey()))
+                .addAttribute("otherLayout", layout.addressOfOther(fields.target().encodedKey()))
                 .addAttribute("moment", moment)
                 .addAttribute("form", form)
                 .addAttribute(
@@ -155,32 +167,32 @@ public class BigScreenController {
     }
 
     @GetMapping(path = "/events", params = "page=" + PAGE)
-    SseEmitter stream(ConsoleFields fields, Layout layout) {
-        return hub.connect(view(fields, layout));
+    SseEmitter stream(ConsoleTarget target, Layout layout) {
+        return hub.connect(view(target, layout));
     }
 
     @GetMapping(path = "/events/state", params = "page=" + PAGE)
     @ResponseBody
-    JsonNode poll(ConsoleFields fields, Layout layout) {
-        return hub.state(view(fields, layout));
+    JsonNode poll(ConsoleTarget target, Layout layout) {
+        return hub.state(view(target, layout));
     }
 
-    private EventStreamHub.PageView view(ConsoleFields fields, Layout layout) {
-        follow(fields); // refuses an invalid key before the stream begins
-        return moment -> renderer.render(fragments(moment, fields, layout));
+    private EventStreamHub.PageView view(ConsoleTarget target, Layout layout) {
+        follow(target); // refuses an invalid key before the stream begins
+        return moment -> renderer.render(fragments(moment, target, layout));
     }
 
-    private List<Fragment> fragments(Moment moment, ConsoleFields fields, Layout layout) {
+    private List<Fragment> fragments(Moment moment, ConsoleTarget target, Layout layout) {
         ScenarioPanel panel = scenarios.panel(layout.scenario());
         ScenarioStory story = panel == null ? null : panel.story();
-        Key key = follow(fields, panel);
+        Key key = follow(target, panel);
         boolean awaitsKey = story != null && key == null;
         BigScreen screen =
                 awaitsKey
                         ? BigScreen.withoutKey(moment.snapshot(), "")
                         : BigScreen.of(moment.snapshot(), key, history);
         List<Fragment> all =
-                new ArrayList<>(cardsAndControls(moment, fields, screen, layout.address()));
+                new ArrayList<>(cardsAndControls(moment, target, screen, layout.address()));
         all.add(
                 new Fragment(
                         "parts/scenario-screen",
@@ -204,9 +216,9 @@ public class BigScreenController {
     }
 
     private List<Fragment> cardsAndControls(
-            Moment moment, ConsoleFields fields, BigScreen screen, String from) {
+            Moment moment, ConsoleTarget target, BigScreen screen, String from) {
         HealthView health = moment.cluster().health();
-        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
+        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node(), target.mode());
         boolean readOnly = settings.readOnly();
         boolean countsDown =
                 screen.answers().stream().anyMatch(answer -> answer.kept().expiresAtMillis() > 0);
@@ -230,18 +242,18 @@ public class BigScreenController {
     }
 
     /** Beside a scenario, the screen follows only the keys of that scenario. */
-    private @Nullable Key follow(ConsoleFields form, @Nullable ScenarioPanel panel) {
+    private @Nullable Key follow(ConsoleTarget target, @Nullable ScenarioPanel panel) {
         ScenarioStory story = panel == null ? null : panel.story();
         if (story == null) {
-            return follow(form);
+            return follow(target);
         }
         story.keys().forEach(poller::choose);
         return story.followedKey();
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */
-    private @Nullable Key follow(ConsoleFields form) {
-        EncodedKey linkedKey = form.encodedKey();
+    private @Nullable Key follow(ConsoleTarget target) {
+        EncodedKey linkedKey = target.encodedKey();
         Key key = linkedKey.text().isEmpty() ? history.lastKey().orElse(null) : linkedKey.key();
         if (key != null) {
             poller.choose(key);
@@ -255,16 +267,22 @@ public class BigScreenController {
      */
     @PostMapping("/" + PAGE)
     ModelAndView send(
-            ConsoleFields form,
+            ConsoleTarget target,
+            ConsoleFields.Entry entry,
+            ConsoleFields.Kept kept,
+            ConsoleFields.Condition condition,
+            ConsoleFields.Confirmation confirmation,
             Layout layout,
             @RequestParam Map<String, String> sent,
             Model model) {
-        ConsoleQuestion question = ConsoleQuestion.about(form, poller.snapshot());
+        ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
+        ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
         if (question != null) {
             return new ModelAndView(
-                    page(form, layout, model), Map.of("question", question, "sent", sent));
+                    renderWithKey(fields, layout, model),
+                    Map.of("question", question, "sent", sent));
         }
-        ConsoleForm request = form.request(poller.snapshot());
+        ConsoleForm request = fields.request(poller.snapshot());
         if (!OPERATIONS.contains(request.operation())) {
             throw new IllegalArgumentException("The operation must be get, put or delete.");
         }

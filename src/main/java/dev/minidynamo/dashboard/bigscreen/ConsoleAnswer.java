@@ -27,6 +27,7 @@ import java.util.Locale;
  *
  * @param verb the name of the request, such as "Get" or "Strict put"
  * @param written the value of a put that is no merge; otherwise null
+ * @param quorum such as "W=1"; empty if it is the default
  * @param found the values that a read has returned
  * @param why one sentence that explains the outcome
  * @param versionMillis the time in the version that was written or read; 0 if there is none
@@ -39,6 +40,7 @@ public record ConsoleAnswer(
         @Nullable ValueLabel written,
         String node,
         String mode,
+        String quorum,
         boolean conditional,
         Outcome outcome,
         List<ValueLabel> found,
@@ -68,10 +70,11 @@ public record ConsoleAnswer(
                                 .explain();
         return new ConsoleAnswer(
                 form.key().key(),
-                verb(form),
+                verb(form, cluster),
                 form.puts() && form.context().isEmpty() ? ValueLabel.ofText(form.value()) : null,
                 ValueTextDecoder.truncate(form.node(), MAX_TEXT_LENGTH),
                 ValueTextDecoder.truncate(form.mode(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(form.unusualQuorum(cluster.config()), MAX_TEXT_LENGTH),
                 form.isConditional(),
                 explanation.outcome(),
                 response == null ? List.of() : ValueLabel.of(response),
@@ -97,15 +100,16 @@ public record ConsoleAnswer(
         return puts;
     }
 
-    private static String verb(ConsoleForm form) {
-        if (form.puts() && !form.context().isEmpty()) {
-            return "Merge";
-        }
-        String verb = form.reads() ? "Get" : form.puts() ? "Put" : "Delete";
+    private static String verb(ConsoleForm form, ClusterSnapshot cluster) {
+        String put = form.context().isEmpty() ? "Put" : "Merge";
+        String verb = form.reads() ? "Get" : form.puts() ? put : "Delete";
         if (form.isConditional()) {
             return "Conditional " + verb.toLowerCase(Locale.ROOT);
         }
-        return form.mode().equals("strict") ? "Strict " + verb.toLowerCase(Locale.ROOT) : verb;
+        if (form.mode().equals("strict")) {
+            return "Strict " + verb.toLowerCase(Locale.ROOT);
+        }
+        return cluster.mode().equals("strict") ? "Sloppy " + verb.toLowerCase(Locale.ROOT) : verb;
     }
 
     private static @Nullable String merged(ConsoleResult result) {

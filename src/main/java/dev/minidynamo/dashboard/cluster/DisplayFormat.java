@@ -1,5 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
+import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.api.ScenarioKeyNames;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -110,5 +113,12 @@ public final class DisplayFormat {
     /** Formats a share between 0 and 1: 33.4 %. */
     public static String percent(double share) {
         return String.format(Locale.ROOT, "%.1f %%", share * 100);
+    }
+
+    /**
+     * Returns the name of a key on the pages. The key of a scenario loses the prefix of its run.
+     */
+    public static String keyName(EncodedKey key) {
+        return ScenarioKeyNames.withoutRun(key.visible());
     }
 }

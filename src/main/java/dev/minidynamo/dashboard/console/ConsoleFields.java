@@ -12,95 +12,123 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 
 /**
- * The fields of a console, in a form or a link. Each of them may be missing.
- *
- * @param contextOf the encoded key for which {@code context}, {@code keptType} and {@code
- *     keptExpiry} were read
- * @param valueRequired whether a put of an empty value is refused. The pages ask for this, because
- *     their field Value is also empty after a Get
- * @param filledKey the encoded key that the page has entered into the field Key
- * @param confirm present if the user has confirmed the {@link ConsoleQuestion}
- * @param seenOf with {@code seen} and {@code ifUnchanged}, the {@link LastGet}
+ * The fields of a console's form, in groups that Spring binds one by one. Each field may be
+ * missing.
  */
 public record ConsoleFields(
-        @Nullable String operation,
-        @Nullable String node,
-        @Nullable String key,
-        @Nullable String keyEncoded,
-        @Nullable String value,
-        @Nullable String format,
-        @Nullable String r,
-        @Nullable String w,
-        @Nullable String mode,
-        @Nullable String context,
-        @Nullable String contextOf,
-        @Nullable String keptType,
-        @Nullable Long keptExpiry,
-        @Nullable Boolean valueRequired,
-        @Nullable String filledKey,
-        @Nullable String confirm,
-        @Nullable String seenOf,
-        @Nullable String seen,
-        @Nullable Boolean ifUnchanged) {
+        ConsoleTarget target,
+        Entry entry,
+        Kept kept,
+        Condition condition,
+        Confirmation confirmation) {
 
-    public EncodedKey encodedKey() {
-        return EncodedKey.of(requireNonNullElse(key, ""), requireNonNullElse(keyEncoded, ""));
+    /**
+     * What the user has entered besides the target.
+     *
+     * @param valueRequired whether a put of an empty value is refused. The pages ask for this,
+     *     because their field Value is also empty after a Get
+     */
+    public record Entry(
+            @Nullable String operation,
+            @Nullable String value,
+            @Nullable String format,
+            @Nullable String r,
+            @Nullable String w,
+            @Nullable Boolean valueRequired) {
+
+        static Entry ofValue(@Nullable String value) {
+            return new Entry(null, value, null, null, null, null);
+        }
+    }
+
+    /**
+     * What a write keeps of an earlier read.
+     *
+     * @param contextOf the encoded key that was read
+     */
+    public record Kept(
+            @Nullable String contextOf,
+            @Nullable String context,
+            @Nullable String keptType,
+            @Nullable Long keptExpiry) {
+
+        static final Kept NOTHING = new Kept(null, null, null, null);
+
+        private Kept forKey(EncodedKey key) {
+            return contextOf == null || contextOf.equals(key.encoded()) ? this : NOTHING;
+        }
+
+        private KeptMetadata metadata() {
+            return new KeptMetadata(
+                    requireNonNullElse(keptType, ""), requireNonNullElse(keptExpiry, 0L));
+        }
+    }
+
+    /** The fields of a {@link LastGet}. */
+    public record Condition(
+            @Nullable String seenOf, @Nullable String seen, @Nullable Boolean ifUnchanged) {
+
+        static final Condition NONE = new Condition(null, null, null);
+
+        private LastGet lastGet() {
+            return new LastGet(
+                    requireNonNullElse(seenOf, ""),
+                    new SeenVersion(requireNonNullElse(seen, "")),
+                    Boolean.TRUE.equals(ifUnchanged));
+        }
+    }
+
+    /**
+     * What decides on a {@link ConsoleQuestion}.
+     *
+     * @param filledKey the encoded key that the page has entered into the field Key
+     * @param confirm present if the user has confirmed the question
+     */
+    public record Confirmation(@Nullable String filledKey, @Nullable String confirm) {
+
+        static final Confirmation NONE = new Confirmation(null, null);
+    }
+
+    /** Returns a console into which a link has entered a key and a value. */
+    public static ConsoleFields ofLink(ConsoleTarget target, @Nullable String value) {
+        return new ConsoleFields(
+                target.onlyKey(),
+                Entry.ofValue(value),
+                Kept.NOTHING,
+                Condition.NONE,
+                Confirmation.NONE);
+    }
+
+    /** Returns a console that has been loaded again after a request, and remembers its choices. */
+    public static ConsoleFields afterRequest(ConsoleTarget target, Condition condition) {
+        return new ConsoleFields(
+                target, Entry.ofValue(null), Kept.NOTHING, condition, Confirmation.NONE);
     }
 
     /** Whether the key is still the one that the page has entered. */
     public boolean hasFilledKey() {
-        return encodedKey().encoded().equals(filledKey);
-    }
-
-    /** Returns the fields that a link to the page may enter into the console. */
-    public ConsoleFields keyAndValue() {
-        return new ConsoleFields(
-                null,
-                null,
-                key,
-                keyEncoded,
-                value,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
+        return target.encodedKey().encoded().equals(confirmation.filledKey);
     }
 
     /** Returns the request, with defaults for the missing fields. */
     public ConsoleForm request(ClusterSnapshot cluster) {
         ClusterConfig config = cluster.config();
-        boolean sameKey = contextOf == null || contextOf.equals(encodedKey().encoded());
+        EncodedKey key = target.encodedKey();
+        Kept ofKey = kept.forKey(key);
         return new ConsoleForm(
-                requireNonNullElse(operation, "get").toLowerCase(Locale.ROOT),
-                requireNonNullElse(node, firstRunningNode(cluster)),
-                encodedKey(),
+                requireNonNullElse(entry.operation, "get").toLowerCase(Locale.ROOT),
+                requireNonNullElse(target.node(), firstRunningNode(cluster)),
+                key,
                 // HTML forms end each line with \r\n, the console's script with \n.
-                requireNonNullElse(value, "").replace("\r\n", "\n"),
-                ConsoleValueFormat.of(requireNonNullElse(format, "text")),
-                requireNonNullElse(r, String.valueOf(config.r())),
-                requireNonNullElse(w, String.valueOf(config.w())),
-                requireNonNullElse(mode, cluster.mode()),
-                sameKey ? requireNonNullElse(context, "").strip() : "",
-                sameKey
-                        ? new KeptMetadata(
-                                requireNonNullElse(keptType, ""),
-                                requireNonNullElse(keptExpiry, 0L))
-                        : KeptMetadata.NONE,
-                Boolean.TRUE.equals(valueRequired),
-                new LastGet(
-                        requireNonNullElse(seenOf, ""),
-                        new SeenVersion(requireNonNullElse(seen, "")),
-                        Boolean.TRUE.equals(ifUnchanged)));
+                requireNonNullElse(entry.value, "").replace("\r\n", "\n"),
+                ConsoleValueFormat.of(requireNonNullElse(entry.format, "text")),
+                requireNonNullElse(entry.r, String.valueOf(config.r())),
+                requireNonNullElse(entry.w, String.valueOf(config.w())),
+                requireNonNullElse(target.mode(), cluster.mode()),
+                requireNonNullElse(ofKey.context, "").strip(),
+                ofKey.metadata(),
+                Boolean.TRUE.equals(entry.valueRequired),
+                condition.lastGet());
     }
 
     private static String firstRunningNode(ClusterSnapshot cluster) {

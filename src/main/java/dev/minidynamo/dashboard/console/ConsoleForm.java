@@ -5,12 +5,16 @@ import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyQuery;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A request that a user enters in the console of the page. R, W and the mode are not checked here,
@@ -70,6 +74,27 @@ public record ConsoleForm(
                             + " first.");
         }
         return lastGet.seen().header();
+    }
+
+    /**
+     * Returns the quorum and the mode of the request if they are not the cluster's defaults, such
+     * as "W=1, strict"; otherwise an empty text.
+     */
+    public String unusualOptions(ClusterSnapshot cluster) {
+        String usedMode = isConditional() ? "strict" : mode;
+        return Stream.of(
+                        unusualQuorum(cluster.config()),
+                        usedMode.equals(cluster.mode()) ? "" : usedMode)
+                .filter(option -> !option.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the quorum of the request, such as "W=1", or an empty text if it is the default. */
+    public String unusualQuorum(ClusterConfig config) {
+        if (reads()) {
+            return r.equals(String.valueOf(config.r())) ? "" : "R=" + r;
+        }
+        return w.equals(String.valueOf(config.w())) ? "" : "W=" + w;
     }
 
     /** Returns the same request with the context of a read. */

@@ -16,14 +16,14 @@ public record ConsoleQuestion(EncodedKey key, boolean deletes) {
 
     /** Returns the question about a request; null if the request can be sent without one. */
     public static @Nullable ConsoleQuestion about(ConsoleFields fields, ClusterSnapshot cluster) {
-        EncodedKey key = fields.encodedKey();
-        if (fields.confirm() != null || !fields.hasFilledKey()) {
+        EncodedKey key = fields.target().encodedKey();
+        if (fields.confirmation().confirm() != null || !fields.hasFilledKey()) {
             return null;
         }
         try {
             ConsoleForm form = fields.request(cluster);
             boolean answered =
-                    key.encoded().equals(fields.contextOf())
+                    key.encoded().equals(fields.kept().contextOf())
                             || !form.context().isEmpty()
                             || form.lastGet().isOf(key);
             boolean asks =

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.copies;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
@@ -27,11 +28,20 @@ public record ClusterCopies(
         return KeyCopyComparison.of(key, ring.preferenceList(key).owners(), nodes);
     }
 
-    /** Returns the rows without the keys of scenarios, unless there are no others. */
+    /**
+     * Returns the rows without the keys of scenarios, unless there are no others. If several runs
+     * have a key with the same name, only the last run has a row for it.
+     */
     public List<KeyCopyComparison> preferredRows() {
         List<KeyCopyComparison> own =
                 rows.stream().filter(row -> !ScenarioKeyNames.contains(row.key())).toList();
-        return own.isEmpty() ? rows : own;
+        if (!own.isEmpty()) {
+            return own;
+        }
+        List<Key> keys = rows.stream().map(KeyCopyComparison::key).toList();
+        return rows.stream()
+                .filter(row -> !ScenarioKeyNames.isSuperseded(row.key(), keys))
+                .toList();
     }
 
     /** Whether every node that answers has said what it has of a key. */

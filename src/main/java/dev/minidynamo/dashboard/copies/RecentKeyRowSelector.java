@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.copies;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.store.model.Key;
 
 import java.util.ArrayList;

@@ -7,47 +7,62 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one node has of the keys of a folder, as the counts of all nodes show it.
  *
  * @param owned how many of the keys it owns
- * @param old whether any of its copies lacks the last write
- * @param oldKeys how many are known to lack it
+ * @param oldKeys how many of its copies are known to lack the last write
  * @param foreign how many of its copies belong to other nodes
- * @param disputed whether its copies differ from another owner's, and the counts do not show which
- *     are newer
- * @param pending whether its count differs only because writes are under way
  */
-public record FolderLag(
-        long keys,
-        long owned,
-        boolean old,
-        long oldKeys,
-        long foreign,
-        boolean disputed,
-        boolean pending) {
+public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<Finding> findings) {
 
-    public static final FolderLag NONE = new FolderLag(0, 0, false);
+    /** What the counts show about a node besides the numbers. */
+    public enum Finding {
+        /** One of its copies lacks the last write. */
+        OLD,
+        /** Its copies differ from another owner's, and the counts do not show which are newer. */
+        DISPUTED,
+        /** Its count differs only because writes are under way. */
+        PENDING
+    }
+
+    public static final FolderLag NONE = notOld(0, 0);
 
     /** Of the keys that a node owns, how many were written since it stopped. */
     public record Missed(long keys, long owned) {}
 
-    public FolderLag(long keys, long owned, boolean old) {
-        this(keys, owned, old, 0, 0, false, false);
+    /** Describes a node that may lack keys, but whose copies are not known to be old. */
+    public static FolderLag notOld(long keys, long owned) {
+        return new FolderLag(keys, owned, 0, 0, Set.of());
+    }
+
+    /** Describes a node with old copies; {@code oldKeys} is 0 if their number is unknown. */
+    public static FolderLag withOldCopies(long keys, long owned, long oldKeys) {
+        return new FolderLag(keys, owned, oldKeys, 0, Set.of(Finding.OLD));
+    }
+
+    private static FolderLag inDispute(long keys) {
+        return new FolderLag(keys, keys, 0, 0, Set.of(Finding.DISPUTED));
     }
 
     /** Describes the copies of keys that the node does not own. */
     public static FolderLag ofForeign(Tally own) {
-        return new FolderLag(own.keys(), 0, false, 0, own.keys(), false, false);
+        return new FolderLag(own.keys(), 0, 0, own.keys(), Set.of());
     }
 
     /** Describes a single key; {@code own} is null if the node has no copy of it. */
     public static FolderLag ofKey(@Nullable Tally own, boolean owner, Tally newest) {
-        return new FolderLag(
-                own == null ? 0 : 1,
-                owner ? 1 : 0,
-                own != null && own.newestMillis() < newest.newestMillis());
+        int owned = owner ? 1 : 0;
+        if (own == null) {
+            return notOld(0, owned);
+        }
+        return own.newestMillis() < newest.newestMillis()
+                ? withOldCopies(1, owned, 0)
+                : notOld(1, owned);
     }
 
     /**
@@ -62,7 +77,7 @@ public record FolderLag(
      */
     public static FolderLag ofOwner(
             Tally own, long owned, boolean behind, List<Tally> all, List<Tally> complete) {
-        FolderLag notOld = new FolderLag(own.keys(), owned, false);
+        FolderLag notOld = notOld(own.keys(), owned);
         if (all.stream().anyMatch(tally -> tally.keys() > 0 && tally.cellHash() == 0)) {
             return notOld; // an older release does not say enough about its copies
         }
@@ -72,19 +87,19 @@ public record FolderLag(
                         Comparator.comparingLong(Tally::recent));
         long oldKeys = behind ? countOldKeys(own, best) : 0;
         if (oldKeys > 0 || all.stream().anyMatch(other -> hasLaterWrite(other, own))) {
-            return new FolderLag(own.keys(), owned, true, oldKeys, 0, false, false);
+            return withOldCopies(own.keys(), owned, oldKeys);
         }
         if (!behind || all.stream().allMatch(other -> includes(own, other))) {
             return notOld;
         }
-        FolderLag disputed = new FolderLag(own.keys(), own.keys(), false, 0, 0, true, false);
+        FolderLag disputed = inDispute(own.keys());
         if (complete.isEmpty()) {
             return own.recent() < best.recent() ? notOld : disputed; // the first lacks whole keys
         }
         if (own.keyHash() != best.keyHash() || own.cellHash() == best.cellHash()) {
             return notOld;
         }
-        return hasLaterWrite(own, best) ? disputed : new FolderLag(own.keys(), owned, true);
+        return hasLaterWrite(own, best) ? disputed : withOldCopies(own.keys(), owned, 0);
     }
 
     /**
@@ -113,20 +128,31 @@ public record FolderLag(
         return new FolderLag(
                 keys + other.keys,
                 owned + other.owned,
-                old || other.old,
                 oldKeys + other.oldKeys,
                 foreign + other.foreign,
-                disputed || other.disputed,
-                pending || other.pending);
+                Stream.concat(findings.stream(), other.findings.stream())
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     public FolderLag asPending() {
-        return new FolderLag(keys, keys - foreign, false, 0, foreign, false, true);
+        return new FolderLag(keys, keys - foreign, 0, foreign, Set.of(Finding.PENDING));
+    }
+
+    public boolean old() {
+        return findings.contains(Finding.OLD);
+    }
+
+    public boolean disputed() {
+        return findings.contains(Finding.DISPUTED);
+    }
+
+    public boolean pending() {
+        return findings.contains(Finding.PENDING);
     }
 
     /** Whether the node lacks writes or deletes. Copies that it has to hand over are no fault. */
     public boolean differs() {
-        return old || disputed || current() != owned;
+        return old() || disputed() || current() != owned;
     }
 
     /** Returns the length of the bar: the keys that the node owns, and has up to date. */
@@ -136,7 +162,7 @@ public record FolderLag(
 
     /** There is no bar if an unknown number of copies is old, and no full bar in a dispute. */
     public boolean hasBar() {
-        return owned > 0 && (!old || oldKeys > 0) && (!disputed || current() < owned);
+        return owned > 0 && (!old() || oldKeys > 0) && (!disputed() || current() < owned);
     }
 
     /** Returns the length of a bar that is not full, such as "57 %"; otherwise empty. */

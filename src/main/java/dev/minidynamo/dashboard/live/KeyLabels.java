@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 
 import java.util.Arrays;
 import java.util.BitSet;
@@ -30,19 +30,8 @@ public final class KeyLabels {
      */
     public static String of(String key, List<String> keys) {
         return shortened(
-                withoutRun(key, keys),
-                keys.stream().map(other -> withoutRun(other, keys)).toList());
-    }
-
-    private static String withoutRun(String key, List<String> keys) {
-        String name = ScenarioKeyNames.withoutRun(key);
-        boolean ambiguous =
-                !name.equals(key)
-                        && keys.stream()
-                                .anyMatch(other ->
-                                        !other.equals(key)
-                                                && ScenarioKeyNames.withoutRun(other).equals(name));
-        return ambiguous ? key : name;
+                ScenarioKeyNames.nameAmong(key, keys),
+                keys.stream().map(other -> ScenarioKeyNames.nameAmong(other, keys)).toList());
     }
 
     private static String shortened(String key, List<String> keys) {

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 
 import java.util.List;
@@ -19,15 +19,17 @@ final class DurabilityScenario implements Scenario.Script {
     /** By then, all clients write at full speed. */
     private static final int WRITES_BEFORE_KILL = 200;
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final ScenarioKeySet keys;
     private final String[] nodes;
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final AtomicInteger tried = new AtomicInteger();
 
-    DurabilityScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
-        this.keys = new ScenarioKeySet(cluster);
+    DurabilityScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
+        this.keys = new ScenarioKeySet(operations);
         this.nodes = cluster.nodes().toArray(String[]::new);
     }
 
@@ -42,7 +44,7 @@ final class DurabilityScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Start all nodes",
                         "Each node replays its log, and comes back with its values.",
-                        () -> cluster.start(nodes)),
+                        () -> operations.start(nodes)),
                 new ScenarioStep(
                         "Read every acknowledged write",
                         "No value has changed or is missing.",
@@ -60,7 +62,7 @@ final class DurabilityScenario implements Scenario.Script {
             cluster.await(
                     WRITES_BEFORE_KILL + " acknowledged writes",
                     () -> acknowledged.size() >= WRITES_BEFORE_KILL);
-            cluster.kill(nodes);
+            operations.kill(nodes);
         } finally {
             writing.set(false);
             clients.close();
@@ -68,7 +70,7 @@ final class DurabilityScenario implements Scenario.Script {
         keys.showRequests(
                 "Put " + tried + " more keys through all nodes",
                 acknowledged.size() + " acknowledged");
-        cluster.evidence(
+        operations.evidence(
                 acknowledged.size() + " of " + tried + " writes were acknowledged before the kill");
     }
 
@@ -76,7 +78,7 @@ final class DurabilityScenario implements Scenario.Script {
         Write write;
         do {
             int number = tried.incrementAndGet();
-            String key = cluster.key("order-" + number);
+            String key = operations.key("order-" + number);
             String value = ScenarioKeySet.word(number, Word.FIRST);
             write = cluster.write(coordinator, key, value);
             if (write.acknowledged()) {
@@ -92,11 +94,11 @@ final class DurabilityScenario implements Scenario.Script {
             cluster.await(
                     write.getKey() + " to be readable through " + coordinator,
                     () -> write.getValue().equals(cluster.get(coordinator, write.getKey())));
-            cluster.progress(++read, acknowledgedWrites());
+            operations.progress(++read, acknowledgedWrites());
         }
         keys.checkAllReadable(nodes[0], Word.FIRST);
         keys.showRequests("Get " + acknowledgedWrites() + " keys", "all found");
-        cluster.evidence(
+        operations.evidence(
                 "all %d writes are readable: the first %d, and %d more"
                         .formatted(acknowledgedWrites(), KEYS, read));
     }

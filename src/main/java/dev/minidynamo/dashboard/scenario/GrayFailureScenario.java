@@ -4,7 +4,7 @@ import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 
 import java.util.Arrays;
@@ -20,7 +20,8 @@ final class GrayFailureScenario implements Scenario.Script {
     /** The operating system's scheduler can make writes this much slower. */
     private static final long TOLERATED_MICROS = 20_000;
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final ScenarioKeySet keys;
     private final String writer;
     private final String victim;
@@ -29,9 +30,10 @@ final class GrayFailureScenario implements Scenario.Script {
     private long pausedMicros;
     private long caughtUpMillis;
 
-    GrayFailureScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
-        this.keys = new ScenarioKeySet(cluster);
+    GrayFailureScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
+        this.keys = new ScenarioKeySet(operations);
         this.writer = cluster.nodes().get(0);
         this.victim = cluster.nodes().get(1);
     }
@@ -67,13 +69,15 @@ final class GrayFailureScenario implements Scenario.Script {
     private void measureUsual() {
         medianOfWrites(); // warms the nodes up
         usualMicros = medianOfWrites();
-        showMedian("with all nodes up", usualMicros);
+        keys.showRequests(describeWrites("with all nodes up"), describeMedian(usualMicros));
     }
 
-    private void showMedian(String circumstance, long micros) {
-        keys.showRequests(
-                "Put " + MEASURED_WRITES + " keys " + circumstance,
-                "median " + DisplayFormat.micros(micros));
+    private static String describeWrites(String circumstance) {
+        return "Put " + MEASURED_WRITES + " keys " + circumstance;
+    }
+
+    private static String describeMedian(long micros) {
+        return "median " + DisplayFormat.micros(micros);
     }
 
     private void pause() throws InterruptedException {
@@ -82,7 +86,7 @@ final class GrayFailureScenario implements Scenario.Script {
         medianOfWrites();
         cluster.await(
                 writer + " to suspect " + victim, () -> cluster.report(writer).suspects(victim));
-        cluster.evidence(
+        operations.evidence(
                 "%s stopped waiting for %s within %s"
                         .formatted(writer, victim, duration(System.currentTimeMillis() - start)));
     }
@@ -90,14 +94,17 @@ final class GrayFailureScenario implements Scenario.Script {
     private void measurePaused() {
         keys.put(writer, Word.SECOND);
         pausedMicros = medianOfWrites();
-        showMedian("while " + victim + " is paused", pausedMicros);
+        String writes = describeWrites("while " + victim + " is paused");
         long maxMicros = Math.max(2 * usualMicros, usualMicros + TOLERATED_MICROS);
-        cluster.check(
-                pausedMicros <= maxMicros,
-                "The median is %s, but must be at most %s."
-                        .formatted(
-                                DisplayFormat.micros(pausedMicros),
-                                DisplayFormat.micros(maxMicros)));
+        if (pausedMicros > maxMicros) {
+            keys.showFailedRequests(writes, describeMedian(pausedMicros));
+            throw new ScenarioFailedException(
+                    "The median is %s, but must be at most %s."
+                            .formatted(
+                                    DisplayFormat.micros(pausedMicros),
+                                    DisplayFormat.micros(maxMicros)));
+        }
+        keys.showRequests(writes, describeMedian(pausedMicros));
     }
 
     private void resume() throws InterruptedException {
@@ -106,8 +113,8 @@ final class GrayFailureScenario implements Scenario.Script {
         cluster.await(
                 writer + " to stop suspecting " + victim,
                 () -> !cluster.report(writer).suspects(victim));
-        cluster.evidence(writer + " no longer suspects " + victim);
-        cluster.evidence(
+        operations.evidence(writer + " no longer suspects " + victim);
+        operations.evidence(
                 "%s has all %d new values after %s"
                         .formatted(victim, KEYS, duration(caughtUpMillis)));
     }
@@ -116,14 +123,14 @@ final class GrayFailureScenario implements Scenario.Script {
     private long medianOfWrites() {
         long[] micros = new long[MEASURED_WRITES];
         for (int i = 0; i < micros.length; i++) {
-            String key = cluster.key("order-" + ++orders);
+            String key = operations.key("order-" + ++orders);
             Write write = cluster.write(writer, key, ScenarioKeySet.word(i, Word.FIRST));
-            cluster.checkStored(key, write);
+            operations.checkStored(key, write);
             micros[i] = write.micros();
         }
         Arrays.sort(micros);
         long median = micros[micros.length / 2];
-        cluster.evidence(
+        operations.evidence(
                 "of %d writes, the median took %s and the slowest %s"
                         .formatted(
                                 micros.length,

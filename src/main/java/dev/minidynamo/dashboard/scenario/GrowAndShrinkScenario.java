@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 import dev.minidynamo.store.model.NodeId;
 
@@ -17,7 +17,8 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     /** Enough that the new node gets a clear share, and few enough to check each. */
     private static final int KEYS = 200;
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final ScenarioKeySet keys;
     private final List<String> staying;
     private final AtomicInteger requests = new AtomicInteger();
@@ -27,9 +28,10 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     private String newcomer = "";
     private int movedKeys;
 
-    GrowAndShrinkScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
-        this.keys = new ScenarioKeySet(cluster);
+    GrowAndShrinkScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
+        this.keys = new ScenarioKeySet(operations);
         this.staying = cluster.nodes();
     }
 
@@ -55,7 +57,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     private void grow() throws InterruptedException {
         failure = CompletableFuture.supplyAsync(this::load, Thread.ofPlatform().daemon()::start);
         newcomer = cluster.join();
-        cluster.evidence(newcomer + " has joined");
+        operations.evidence(newcomer + " has joined");
         awaitPlacement(newcomer);
         movedKeys = counts.getOrDefault(new NodeId(newcomer), 0);
     }
@@ -76,21 +78,21 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                 });
         keys.checkAllReadable(reader, Word.FIRST);
         keys.showRequests("Get " + KEYS + " keys through " + reader, "all found");
-        cluster.evidence("all " + KEYS + " keys can be read through " + reader);
+        operations.evidence("all " + KEYS + " keys can be read through " + reader);
         List<String> shares =
                 counts.entrySet().stream()
                         .map(node -> node.getKey() + " has " + node.getValue())
                         .toList();
-        cluster.evidence("of the " + KEYS + " keys, " + DisplayFormat.list(shares));
+        operations.evidence("of the " + KEYS + " keys, " + DisplayFormat.list(shares));
     }
 
     private void checkLoad() {
         stop();
-        cluster.check(failure.join().isEmpty(), failure.join());
+        operations.check(failure.join().isEmpty(), failure.join());
         keys.showRequests(
                 DisplayFormat.count(requests.get(), "request") + " during the changes",
                 "all succeeded");
-        cluster.evidence(
+        operations.evidence(
                 "the client sent "
                         + DisplayFormat.count(requests.get(), "request")
                         + ", and none failed");
@@ -103,7 +105,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     private String load() {
         while (loading) {
             int i = requests.getAndAdd(2) / 2;
-            String key = cluster.key("order-" + i);
+            String key = operations.key("order-" + i);
             String value = ScenarioKeySet.word(i, Word.FIRST);
             try {
                 Write write = cluster.write(staying.get(i % staying.size()), key, value);

@@ -12,7 +12,12 @@ final class HandoffScenario implements Scenario.Script {
 
     private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
 
-    private final ScenarioOperations cluster;
+    private static final String ADD_BY_HAND =
+            "A fallback needs one more node, which this dashboard cannot start. Under Compose, add"
+                    + " it with: docker compose --profile grow up -d n4";
+
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final ScenarioKeySet keys;
     private final String writer;
     private final String victim;
@@ -20,9 +25,10 @@ final class HandoffScenario implements Scenario.Script {
     private long hints;
     private long deliveryMillis;
 
-    HandoffScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
-        this.keys = new ScenarioKeySet(cluster);
+    HandoffScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
+        this.keys = new ScenarioKeySet(operations);
         this.writer = cluster.nodes().get(0);
         this.victim = cluster.nodes().get(1);
     }
@@ -30,11 +36,19 @@ final class HandoffScenario implements Scenario.Script {
     @Override
     public List<ScenarioStep> steps() {
         List<ScenarioStep> steps = new ArrayList<>();
-        if (!hasFallbacks()) {
+        boolean withFallback = hasFallbacks() || cluster.canAddNodes();
+        if (!withFallback) {
             steps.add(
                     new ScenarioStep(
-                            "Add a node that can stand in for others",
-                            "A new node appears.",
+                            "Go on without a fallback",
+                            ADD_BY_HAND,
+                            () -> operations.evidence("this dashboard cannot start nodes")));
+        } else if (!hasFallbacks()) {
+            steps.add(
+                    new ScenarioStep(
+                            "Add a node, so that each key has a fallback",
+                            "A new node appears. A fallback does not own a key, but can stand in"
+                                    + " for one of its owners.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
@@ -46,12 +60,13 @@ final class HandoffScenario implements Scenario.Script {
         steps.add(
                 new ScenarioStep(
                         "Write a new value for each key",
-                        "The copies on "
-                                + victim
-                                + " become old. Each yellow tag is a hint: a write that another"
-                                + " node keeps for "
-                                + victim
-                                + ".",
+                        (withFallback
+                                        ? "The copies on %1$s become old. The fallback stands in"
+                                                + " for %1$s, and keeps each write as a hint: a"
+                                                + " yellow tag."
+                                        : "The copies on %1$s become old. Each yellow tag is a"
+                                              + " hint: a write that another node keeps for %1$s.")
+                                .formatted(victim),
                         this::write));
         steps.add(
                 new ScenarioStep(
@@ -70,18 +85,13 @@ final class HandoffScenario implements Scenario.Script {
         return cluster.nodes().size() > cluster.config().n();
     }
 
-    /** If no node can be added, the scenario goes on without a fallback. */
     private void addFallback() {
-        try {
-            cluster.evidence(cluster.join() + " has joined and leaves at the end");
-        } catch (ScenarioFailedException e) {
-            cluster.evidence(String.valueOf(e.getMessage()));
-        }
+        operations.evidence(cluster.join() + " has joined and leaves at the end");
     }
 
     private void kill() throws InterruptedException {
         cluster.setAntiEntropyEnabled(false);
-        cluster.kill(victim);
+        operations.kill(victim);
     }
 
     private void write() throws InterruptedException {
@@ -89,39 +99,39 @@ final class HandoffScenario implements Scenario.Script {
         cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
         keeper = cluster.keeperOfHints(victim);
         hints = cluster.hintsFor(victim);
-        cluster.evidence(
+        operations.evidence(
                 hasFallbacks()
                         ? keeper + " is next on the ring and stands in for " + victim
                         : "no other node can stand in for "
                                 + victim
                                 + ", so the coordinator keeps the hints");
-        cluster.evidence(
+        operations.evidence(
                 "%d writes succeeded, and %s keeps %d hints for %s"
                         .formatted(KEYS, keeper, hints, victim));
     }
 
     private void restartKeeper() throws InterruptedException {
-        cluster.kill(keeper);
-        cluster.start(keeper);
+        operations.kill(keeper);
+        operations.start(keeper);
         cluster.await("the hints on disk", () -> cluster.hintsFor(victim) >= KEYS);
-        cluster.evidence(
+        operations.evidence(
                 "%s is back, and found %d hints on its disk"
                         .formatted(keeper, cluster.hintsFor(victim)));
     }
 
     private void deliver() throws InterruptedException {
         cluster.cutOff(victim); // so that anti-entropy cannot run before start() disables it
-        cluster.start(victim);
+        operations.start(victim);
         cluster.clearLinkFaults();
         deliveryMillis =
                 cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
-        cluster.evidence("all hints were delivered after " + duration(deliveryMillis));
+        operations.evidence("all hints were delivered after " + duration(deliveryMillis));
         keys.awaitOn(victim, writer);
         long pulled = cluster.report(victim).antiEntropy().totalPulled();
-        cluster.check(
+        operations.check(
                 pulled == 0,
                 "Anti-entropy brought it " + pulled + " keys, so the hints were not enough.");
-        cluster.evidence(
+        operations.evidence(
                 "%s has all %d new values, and anti-entropy brought none".formatted(victim, KEYS));
     }
 

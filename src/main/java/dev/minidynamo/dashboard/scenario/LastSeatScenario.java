@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
-import static dev.minidynamo.dashboard.copies.ScenarioKeyNames.withoutRun;
+import static dev.minidynamo.api.ScenarioKeyNames.withoutRun;
 
 import dev.minidynamo.client.ConditionHeader;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Read;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,28 +18,26 @@ import java.util.Objects;
  */
 final class LastSeatScenario implements Scenario.Script {
 
-    static final String WARNING =
-            "This scenario makes conditional writes. Afterwards, no node of this cluster may return"
-                    + " to a version before 1.3.0.";
-
     private static final String FREE = "free";
 
     /** A client, and the node that coordinates its requests. */
     private record Customer(String name, String node) {}
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final Customer ann;
     private final Customer bob;
     private final String plainSeat;
     private final String guardedSeat;
     private final Map<Customer, String> readVersions = new HashMap<>();
 
-    LastSeatScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
+    LastSeatScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
         this.ann = new Customer("Ann", cluster.nodes().getFirst());
         this.bob = new Customer("Bob", cluster.nodes().getLast());
-        this.plainSeat = cluster.key("seat-1");
-        this.guardedSeat = cluster.key("seat-2");
+        this.plainSeat = operations.key("seat-1");
+        this.guardedSeat = operations.key("seat-2");
     }
 
     @Override
@@ -71,24 +69,28 @@ final class LastSeatScenario implements Scenario.Script {
                         "Bob books seat-2, only if it is unchanged",
                         "The seat has changed since Bob read it. He gets 412, and Ann keeps the"
                                 + " seat.",
-                        this::bobLoses));
+                        this::bobLoses),
+                new ScenarioStep(
+                        "Compare the two seats",
+                        "Both seats have one name. Only with a condition is every client told the"
+                                + " truth.",
+                        this::compare));
     }
 
     private void offerPlainSeat() throws InterruptedException {
-        cluster.awaitNodesHaveTheirKeys();
-        cluster.show(List.of(plainSeat));
-        cluster.checkStored(plainSeat, cluster.writeStrictly(ann.node, plainSeat, FREE, null));
+        operations.awaitNodesHaveTheirKeys();
+        operations.show(List.of(plainSeat));
+        operations.checkStored(plainSeat, cluster.writeStrictly(ann.node, plainSeat, FREE, null));
         bothRead(plainSeat);
     }
 
     private void offerGuardedSeat() {
-        cluster.show(List.of(plainSeat, guardedSeat));
+        operations.show(List.of(plainSeat, guardedSeat));
         Write offer = cluster.writeStrictly(ann.node, guardedSeat, FREE, ConditionHeader.IF_ABSENT);
-        cluster.check(
+        operations.check(
                 offer.acknowledged(),
                 "The cluster did not accept a conditional write. " + offer.why());
-        cluster.evidence(
-                "after this conditional write, no node may return to a version before 1.3.0");
+
         bothRead(guardedSeat);
     }
 
@@ -97,32 +99,48 @@ final class LastSeatScenario implements Scenario.Script {
             Read read = read(customer, seat, FREE);
             readVersions.put(customer, read.version());
             String request =
-                    "%s reads %s through %s"
+                    "%s reads %s through %s (strict)"
                             .formatted(customer.name, withoutRun(seat), customer.node);
-            cluster.show(ScenarioExchange.of(seat, request, read));
+            operations.show(ScenarioExchange.of(seat, request, read));
         }
-        cluster.evidence("both reads returned “free”");
+        operations.evidence("both reads returned “free”");
     }
 
     private void bookWithoutCondition(Customer customer) {
-        cluster.checkStored(plainSeat, book(customer, plainSeat, null));
+        operations.checkStored(plainSeat, book(customer, plainSeat, null));
         read(customer, plainSeat, customer.name);
-        cluster.evidence("the booking succeeded, and the seat is " + customer.name + "'s");
+        operations.evidence("the booking succeeded, and the seat is " + customer.name + "'s");
     }
 
     private void annWins() {
-        cluster.checkStored(guardedSeat, bookIfUnchanged(ann));
+        operations.checkStored(guardedSeat, bookIfUnchanged(ann));
         read(ann, guardedSeat, ann.name);
-        cluster.evidence("the booking succeeded, and the seat is Ann's");
+        operations.evidence("the booking succeeded, and the seat is Ann's");
     }
 
     private void bobLoses() {
         Write booking = bookIfUnchanged(bob);
-        cluster.check(
+        operations.check(
                 booking.status() == 412,
                 booking.describe(guardedSeat) + " It should have got 412.");
         read(bob, guardedSeat, ann.name);
-        cluster.evidence("the booking got 412, and the seat is still Ann's");
+        operations.evidence("the booking got 412, and the seat is still Ann's");
+    }
+
+    private void compare() {
+        showSeat(
+                plainSeat,
+                bob,
+                "Without a condition, Ann and Bob were both told that they have the seat.");
+        showSeat(guardedSeat, ann, "With a condition, only Ann was told that she has the seat.");
+        operations.evidence("seat-1 is Bob's, although Ann booked it too, and seat-2 is Ann's");
+    }
+
+    private void showSeat(String seat, Customer holder, String explanation) {
+        Read read = read(holder, seat, holder.name);
+        operations.show(
+                ScenarioExchange.of(seat, "Get " + withoutRun(seat) + " (strict)", read)
+                        .compared(explanation));
     }
 
     private Write bookIfUnchanged(Customer customer) {
@@ -136,14 +154,15 @@ final class LastSeatScenario implements Scenario.Script {
                 customer.name
                         + " books "
                         + withoutRun(seat)
-                        + (condition == null ? "" : " if unchanged");
-        cluster.show(ScenarioExchange.of(seat, request, write));
+                        + (condition == null ? "" : " if unchanged")
+                        + " (strict)";
+        operations.show(ScenarioExchange.of(seat, request, write));
         return write;
     }
 
     private Read read(Customer customer, String seat, String expected) {
         Read read = cluster.readStrictly(customer.node, seat);
-        cluster.check(
+        operations.check(
                 read.values().equals(List.of(expected)),
                 "A read of %s returned %s instead of [%s]."
                         .formatted(seat, read.values(), expected));

@@ -20,7 +20,8 @@ final class MissedWritesScenario implements Scenario.Script {
 
     private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final Repair repair;
     private final ScenarioKeySet keys;
     private final String writer;
@@ -28,10 +29,11 @@ final class MissedWritesScenario implements Scenario.Script {
     private int reads;
     private long repairMillis;
 
-    MissedWritesScenario(ScenarioOperations cluster, Repair repair) {
-        this.cluster = cluster;
+    MissedWritesScenario(ScenarioOperations operations, Repair repair) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
         this.repair = repair;
-        this.keys = new ScenarioKeySet(cluster);
+        this.keys = new ScenarioKeySet(operations);
         this.writer = cluster.nodes().get(0);
         this.victim = cluster.nodes().get(1);
     }
@@ -77,11 +79,11 @@ final class MissedWritesScenario implements Scenario.Script {
     private void writeWithoutVictim() throws InterruptedException {
         cluster.setAntiEntropyEnabled(false);
         cluster.setHintDeliveryEnabled(false);
-        cluster.evidence("anti-entropy and the delivery of hints are paused");
+        operations.evidence("anti-entropy and the delivery of hints are paused");
         cluster.cutOff(victim);
         keys.put(writer, Word.SECOND);
         cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
-        cluster.evidence(
+        operations.evidence(
                 "%d writes succeeded, and %d hints wait for %s"
                         .formatted(KEYS, cluster.hintsFor(victim), victim));
     }
@@ -90,7 +92,7 @@ final class MissedWritesScenario implements Scenario.Script {
         long dropped = cluster.hintsFor(victim);
         cluster.dropHints(victim);
         cluster.await("the hints to be gone", () -> cluster.hintsFor(victim) == 0);
-        cluster.evidence(
+        operations.evidence(
                 dropped + " hints were dropped, so no node knows what " + victim + " missed");
     }
 
@@ -100,16 +102,16 @@ final class MissedWritesScenario implements Scenario.Script {
                 writer + " to reach " + victim, () -> !cluster.report(writer).suspects(victim));
         cluster.await(
                 "all copies to be old on " + victim, () -> keys.missingOn(victim, writer) == KEYS);
-        cluster.evidence("all " + KEYS + " copies on " + victim + " are old");
+        operations.evidence("all " + KEYS + " copies on " + victim + " are old");
     }
 
     private void runAntiEntropy() throws InterruptedException {
         cluster.setAntiEntropyEnabled(true);
         repairMillis = keys.awaitOn(victim, writer);
-        cluster.check(
+        operations.check(
                 cluster.hintsFor(victim) == 0,
                 "A hint was stored, so this does not prove that anti-entropy is enough.");
-        cluster.evidence("no copy on " + victim + " is old after " + duration(repairMillis));
+        operations.evidence("no copy on " + victim + " is old after " + duration(repairMillis));
     }
 
     private void read() throws InterruptedException {
@@ -122,7 +124,7 @@ final class MissedWritesScenario implements Scenario.Script {
                             return keys.missingOn(victim, writer) == 0;
                         });
         keys.showRequests("Get " + KEYS + " keys through " + writer, "all have the new value");
-        cluster.evidence("no copy on " + victim + " is old after " + reads + " reads");
+        operations.evidence("no copy on " + victim + " is old after " + reads + " reads");
     }
 
     @Override

@@ -3,14 +3,15 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 
 import java.util.List;
 
 /** Writes are refused while fewer than W nodes are up. */
 final class QuorumLossScenario implements Scenario.Script {
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final List<String> nodes;
     private final int needed;
     private final List<String> victims;
@@ -20,15 +21,16 @@ final class QuorumLossScenario implements Scenario.Script {
     private long refusalMicros;
     private long recoveryMillis;
 
-    QuorumLossScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
+    QuorumLossScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
         this.nodes = cluster.nodes();
         this.needed = cluster.config().w();
-        cluster.check(needed > 1, "This scenario needs a cluster with W=2 or more.");
+        operations.check(needed > 1, "This scenario needs a cluster with W=2 or more.");
         this.victims = nodes.subList(needed - 1, nodes.size());
-        this.before = cluster.key("tea");
-        this.during = cluster.key("soup");
-        this.after = cluster.key("fruit");
+        this.before = operations.key("tea");
+        this.during = operations.key("soup");
+        this.after = operations.key("fruit");
     }
 
     @Override
@@ -57,16 +59,16 @@ final class QuorumLossScenario implements Scenario.Script {
     }
 
     private void writeBefore() {
-        cluster.show(List.of(before, during, after));
+        operations.show(List.of(before, during, after));
         Write write = write(before, "mint");
-        cluster.showPut(nodes.getFirst(), before, "mint", write);
-        cluster.checkStored(before, write);
-        cluster.evidence("the write succeeded after " + DisplayFormat.micros(write.micros()));
+        operations.showPut(nodes.getFirst(), before, "mint", write);
+        operations.checkStored(before, write);
+        operations.evidence("the write succeeded after " + DisplayFormat.micros(write.micros()));
     }
 
     private void kill() {
-        cluster.kill(victims.toArray(String[]::new));
-        cluster.evidence(
+        operations.kill(victims.toArray(String[]::new));
+        operations.evidence(
                 "%d of %d nodes up, and a write needs W=%d"
                         .formatted(needed - 1, nodes.size(), needed));
     }
@@ -81,26 +83,27 @@ final class QuorumLossScenario implements Scenario.Script {
     }
 
     private void checkRefused(Write write) {
-        cluster.showPut(nodes.getFirst(), during, "leek", write);
-        cluster.check(write.status() == 503, write.describe(during) + " It should have got 503.");
+        operations.showPut(nodes.getFirst(), during, "leek", write);
+        operations.check(
+                write.status() == 503, write.describe(during) + " It should have got 503.");
         refusalMicros = write.micros();
         String counts = write.rejected() ? "nothing was stored" : write.counts() + " acknowledged";
-        cluster.evidence(
+        operations.evidence(
                 "refused with 503 after " + DisplayFormat.micros(refusalMicros) + ": " + counts);
     }
 
     private void writeAfter() throws InterruptedException {
-        cluster.start(victims.getFirst());
+        operations.start(victims.getFirst());
         recoveryMillis =
                 cluster.await(
                         "a write to succeed",
                         () -> {
                             Write write = write(after, "plum");
-                            cluster.checkStored(after, write);
-                            cluster.showPut(nodes.getFirst(), after, "plum", write);
+                            operations.checkStored(after, write);
+                            operations.showPut(nodes.getFirst(), after, "plum", write);
                             return true;
                         });
-        cluster.evidence(
+        operations.evidence(
                 "the write succeeded "
                         + duration(recoveryMillis)
                         + " after "

@@ -11,28 +11,16 @@ import java.util.function.Function;
  * @param promises the numbers of the promises that it shows, such as P7; {@code docs/promises.md}
  *     explains them
  * @param seconds roughly how long a run takes with the page's pauses of five seconds
- * @param warning what a run changes for good; usually empty
  * @param script creates the script of one run
  */
-@JsonIgnoreProperties({"script", "seconds", "warning"})
+@JsonIgnoreProperties({"script", "seconds"})
 record Scenario(
         String name,
         String title,
         String proves,
         List<String> promises,
         int seconds,
-        String warning,
         Function<ScenarioOperations, Script> script) {
-
-    Scenario(
-            String name,
-            String title,
-            String proves,
-            List<String> promises,
-            int seconds,
-            Function<ScenarioOperations, Script> script) {
-        this(name, title, proves, promises, seconds, "", script);
-    }
 
     /** The steps of one run, and what they have measured. The cluster is healed afterwards. */
     interface Script {

@@ -4,7 +4,7 @@ import dev.minidynamo.dashboard.scenario.MissedWritesScenario.Repair;
 
 import java.util.List;
 
-/** All scenarios, in the order in which the page shows them: the short ones first. */
+/** All scenarios, in the order in which the page shows them: roughly, the short ones first. */
 final class ScenarioCatalog {
 
     static final List<Scenario> ALL =
@@ -16,7 +16,7 @@ final class ScenarioCatalog {
                                     + " is paused. Reading a key repairs its copy on the replica.",
                             List.of("P4"),
                             35,
-                            cluster -> new MissedWritesScenario(cluster, Repair.READS)),
+                            operations -> new MissedWritesScenario(operations, Repair.READS)),
                     new Scenario(
                             "shopping-cart",
                             "The shopping cart",
@@ -33,8 +33,7 @@ final class ScenarioCatalog {
                                 + " condition, both bookings succeed. With a condition, only one"
                                 + " does.",
                             List.of("P18"),
-                            40,
-                            LastSeatScenario.WARNING,
+                            45,
                             LastSeatScenario::new),
                     new Scenario(
                             "quorum-loss",
@@ -53,7 +52,8 @@ final class ScenarioCatalog {
                                 + " them.",
                             List.of("P4"),
                             40,
-                            cluster -> new MissedWritesScenario(cluster, Repair.ANTI_ENTROPY)),
+                            operations ->
+                                    new MissedWritesScenario(operations, Repair.ANTI_ENTROPY)),
                     new Scenario(
                             "gray-failure",
                             "Gray failure",

@@ -8,10 +8,12 @@ import java.util.List;
  * A request of a scenario and its response, as the pages show them.
  *
  * @param key the key that the big screen follows after this request
- * @param request such as "Put mint into tea through n1"
+ * @param request such as "Put mint into tea through n1". It names a quorum or a mode that is not
+ *     the default
  * @param values the values that a read has found
  * @param outcome such as "stored" or "503 rejected"; empty if there are values
- * @param why the node's own sentence about a failure, or an empty text
+ * @param why a sentence that explains the response, or an empty text
+ * @param sideBySide whether it is a part of a comparison, which replaces the earlier requests
  */
 public record ScenarioExchange(
         Key key,
@@ -19,30 +21,35 @@ public record ScenarioExchange(
         boolean succeeded,
         List<String> values,
         String outcome,
-        String why) {
+        String why,
+        boolean sideBySide) {
 
-    static ScenarioExchange of(String key, String request, ScenarioClient.Write write) {
+    static ScenarioExchange of(String key, String request, ScenarioCluster.Write write) {
+        if (write.acknowledged()) {
+            return success(key, request, "stored");
+        }
+        String outcome =
+                write.status() == 0 ? "no response" : write.status() + " " + write.outcome();
         // The sentence about a 412 is advice for programmers, with a long version number.
-        String why = write.status() == 412 ? "" : write.why();
-        return write.acknowledged()
-                ? success(key, request, "stored")
-                : new ScenarioExchange(
-                        Key.utf8(key),
-                        request,
-                        false,
-                        List.of(),
-                        write.status() == 0
-                                ? "no response"
-                                : write.status() + " " + write.outcome(),
-                        why);
+        return failure(key, request, outcome, write.status() == 412 ? "" : write.why());
     }
 
-    static ScenarioExchange of(String key, String request, ScenarioClient.Read read) {
+    static ScenarioExchange of(String key, String request, ScenarioCluster.Read read) {
         String outcome = read.values().isEmpty() ? "not found" : "";
-        return new ScenarioExchange(Key.utf8(key), request, true, read.values(), outcome, "");
+        return new ScenarioExchange(
+                Key.utf8(key), request, true, read.values(), outcome, "", false);
     }
 
     static ScenarioExchange success(String key, String request, String outcome) {
-        return new ScenarioExchange(Key.utf8(key), request, true, List.of(), outcome, "");
+        return new ScenarioExchange(Key.utf8(key), request, true, List.of(), outcome, "", false);
+    }
+
+    static ScenarioExchange failure(String key, String request, String outcome, String why) {
+        return new ScenarioExchange(Key.utf8(key), request, false, List.of(), outcome, why, false);
+    }
+
+    /** Returns this exchange as one side of a comparison. */
+    ScenarioExchange compared(String explanation) {
+        return new ScenarioExchange(key, request, succeeded, values, outcome, explanation, true);
     }
 }

@@ -46,7 +46,7 @@ class ScenarioKeyGuard implements HandlerInterceptor, WebMvcConfigurer {
             HttpServletRequest request, HttpServletResponse response, Object handler)
             throws IOException {
         if (!request.getMethod().equals("POST")
-                || scenarios.running().filter(run -> concerns(request, run)).isEmpty()) {
+                || scenarios.activeRunner().filter(run -> concerns(request, run)).isEmpty()) {
             return true;
         }
         boolean loadsPage =
@@ -69,7 +69,7 @@ class ScenarioKeyGuard implements HandlerInterceptor, WebMvcConfigurer {
         return false;
     }
 
-    private static boolean concerns(HttpServletRequest request, ScenarioRun run) {
+    private static boolean concerns(HttpServletRequest request, ScenarioRunner run) {
         if (request.getParameter("deleteFolder") != null) {
             return run.usesFolder(Objects.requireNonNullElse(request.getParameter("prefix"), ""));
         }

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;
@@ -56,7 +56,8 @@ final class ScenarioKeySet {
                     new Subject("fish", "cod", "trout"),
                     new Subject("spice", "cumin", "mace"));
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
 
     /** The keys, each with the number from which its name and its values follow. */
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
@@ -66,8 +67,9 @@ final class ScenarioKeySet {
     /**
      * Creates an empty set. Its first step chooses the keys, because the ring can change before.
      */
-    ScenarioKeySet(ScenarioOperations cluster) {
-        this.cluster = cluster;
+    ScenarioKeySet(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
     }
 
     static String word(int number, Word word) {
@@ -76,7 +78,7 @@ final class ScenarioKeySet {
     }
 
     private String key(int number) {
-        return cluster.key(
+        return operations.key(
                 numbered(SUBJECTS.get(number % SUBJECTS.size()).name, number / SUBJECTS.size()));
     }
 
@@ -107,12 +109,12 @@ final class ScenarioKeySet {
                 title,
                 "Each owner gets a copy. Green values are current.",
                 () -> {
-                    cluster.awaitNodesHaveTheirKeys();
+                    operations.awaitNodesHaveTheirKeys();
                     choice.get().forEach(number -> numbers.put(key(number), number));
-                    cluster.show(all().stream().limit(SHOWN).toList());
+                    operations.show(all().stream().limit(SHOWN).toList());
                     put(coordinator, Word.FIRST);
                     cluster.await("every owner to have its keys", () -> onAllOwners(coordinator));
-                    cluster.evidence(
+                    operations.evidence(
                             "each key is on its "
                                     + DisplayFormat.count(cluster.config().n(), "owner"));
                 });
@@ -140,10 +142,11 @@ final class ScenarioKeySet {
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
-    static String ofTwoNodes(ScenarioOperations cluster, String prefix, String name) {
+    static String ofTwoNodes(ScenarioOperations operations, String prefix, String name) {
+        ScenarioCluster cluster = operations.cluster();
         List<NodeId> two = cluster.ring().nodes().stream().limit(2).toList();
         return IntStream.range(0, MAX_CANDIDATES)
-                .mapToObj(i -> prefix + cluster.key(numbered(name, i)))
+                .mapToObj(i -> prefix + operations.key(numbered(name, i)))
                 .filter(key -> preferenceList(cluster, key).owners().containsAll(two))
                 .findFirst()
                 .orElseThrow(() ->
@@ -151,7 +154,7 @@ final class ScenarioKeySet {
                                 "This scenario needs keys with at least two replicas."));
     }
 
-    private static PreferenceList preferenceList(ScenarioOperations cluster, String key) {
+    private static PreferenceList preferenceList(ScenarioCluster cluster, String key) {
         return cluster.ring().preferenceList(Key.utf8(key));
     }
 
@@ -167,7 +170,7 @@ final class ScenarioKeySet {
     private void write(String coordinator, @Nullable Word word, String operation) {
         numbers.forEach((key, number) -> {
             Write write = cluster.write(coordinator, key, word == null ? null : word(number, word));
-            cluster.checkStored(key, write);
+            operations.checkStored(key, write);
             versions.put(key, write.version());
         });
         String requests =
@@ -178,7 +181,7 @@ final class ScenarioKeySet {
                 };
         showRequests(
                 requests + " through " + coordinator, word == null ? "all deleted" : "all stored");
-        cluster.evidence(
+        operations.evidence(
                 DisplayFormat.count(numbers.size(), operation)
                         + " succeeded through "
                         + coordinator);
@@ -186,7 +189,12 @@ final class ScenarioKeySet {
 
     /** Shows many successful requests as one line beside the copies. */
     void showRequests(String requests, String outcome) {
-        cluster.show(ScenarioExchange.success(all().iterator().next(), requests, outcome));
+        operations.show(ScenarioExchange.success(all().iterator().next(), requests, outcome));
+    }
+
+    /** Shows many requests as one line, whose outcome fails the scenario. */
+    void showFailedRequests(String requests, String outcome) {
+        operations.show(ScenarioExchange.failure(all().iterator().next(), requests, outcome, ""));
     }
 
     /**
@@ -212,7 +220,7 @@ final class ScenarioKeySet {
                 node + " to hold every version",
                 () -> {
                     long missing = missingOn(node, coordinator);
-                    cluster.progress(numbers.size() - missing, numbers.size());
+                    operations.progress(numbers.size() - missing, numbers.size());
                     return missing == 0;
                 });
     }
@@ -233,7 +241,7 @@ final class ScenarioKeySet {
         Map<NodeId, Integer> counts = new TreeMap<>();
         for (String key : all()) {
             Set<NodeId> holders = holders(key, coordinator);
-            cluster.check(
+            operations.check(
                     holders.equals(Set.copyOf(preferenceList(cluster, key).owners())),
                     key + " is not on the nodes that the ring assigns to it.");
             holders.forEach(node -> counts.merge(node, 1, Integer::sum));
@@ -243,7 +251,7 @@ final class ScenarioKeySet {
 
     void checkAllReadable(String coordinator, Word word) {
         numbers.forEach((key, number) ->
-                cluster.check(
+                operations.check(
                         word(number, word).equals(cluster.get(coordinator, key)),
                         key + " was lost."));
     }
@@ -254,12 +262,12 @@ final class ScenarioKeySet {
         for (String node : cluster.nodes()) {
             for (String key : all()) {
                 String value = cluster.get(node, key);
-                cluster.check(value == null, key + " came back through " + node + ": " + value);
+                operations.check(value == null, key + " came back through " + node + ": " + value);
                 reads++;
             }
         }
         showRequests("Get " + numbers.size() + " keys through each node", "none found");
-        cluster.evidence("none of " + reads + " reads returned a value");
+        operations.evidence("none of " + reads + " reads returned a value");
         return reads;
     }
 }

@@ -1,50 +1,24 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.api.AntiEntropyCommand;
-import dev.minidynamo.api.HintCommand;
-import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Clock;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The operations of scenarios on a running cluster. Users can do the same with the page and curl.
- */
-class ScenarioOperations extends ScenarioClient {
-
-    /** The time for which a request is repeated if a node does not accept it. */
-    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
-
-    /**
-     * The time after which nodes end the temporary settings of a scenario, even if the dashboard is
-     * gone.
-     */
-    private static final int SETTING_SECONDS = 600;
+/** What a script does in one run: it names its keys, checks the cluster, and tells the page. */
+final class ScenarioOperations {
 
     /** Receives what the current step of a scenario observes. */
     interface Log {
@@ -60,46 +34,30 @@ class ScenarioOperations extends ScenarioClient {
         void show(ScenarioExchange exchange);
     }
 
-    private final ControlService control;
-    private final AddedNodeFile addedNodeFile;
+    private final ScenarioCluster cluster;
     private final Log log;
-
-    /** The temporary settings of this scenario: the JSON that every node gets, by path. */
-    private final Map<String, Record> settings = new LinkedHashMap<>();
-
     private final String prefix = ScenarioKeyNames.prefixOfRun(System.currentTimeMillis());
 
-    private final List<LinkFaultRequest> cuts = new ArrayList<>();
-
-    private String addedNode = "";
-
-    /** The maximum time to wait for a condition. */
-    Duration timeout = Duration.ofSeconds(90);
-
-    ScenarioOperations(
-            ClusterPoller poller,
-            ProcessSupervisor supervisor,
-            NodeClient http,
-            ControlService control,
-            AddedNodeFile addedNodeFile,
-            Log log) {
-        super(poller, supervisor, http);
-        this.control = control;
-        this.addedNodeFile = addedNodeFile;
+    ScenarioOperations(ScenarioCluster cluster, Log log) {
+        this.cluster = cluster;
         this.log = log;
     }
 
+    ScenarioCluster cluster() {
+        return cluster;
+    }
+
     /** Returns a key that no other run has used. */
-    final String key(String name) {
+    String key(String name) {
         return prefix + name;
     }
 
     /** Returns a text in which the keys of this run are named as on the page. */
-    final String withoutPrefix(String text) {
+    String withoutPrefix(String text) {
         return text.replace(prefix, "");
     }
 
-    final boolean isOwnKey(String key) {
+    boolean isOwnKey(String key) {
         return key.contains(prefix);
     }
 
@@ -120,16 +78,26 @@ class ScenarioOperations extends ScenarioClient {
         log.show(exchange);
     }
 
-    /** Shows a write of one key beside the copies. */
+    /** Shows a write with the default quorum beside the copies. */
     void showPut(String coordinator, String key, String value, Write write) {
-        String request =
-                "Put “%s” into %s through %s".formatted(value, withoutPrefix(key), coordinator);
-        show(ScenarioExchange.of(key, request, write));
+        show(ScenarioExchange.of(key, describePut(coordinator, key, value), write));
+    }
+
+    /** Writes with a quorum of its own, and shows the write. Its line names an unusual quorum. */
+    Write putAndShow(String coordinator, String key, String value, int w) {
+        Write write = cluster.write(coordinator, key, value, "", w);
+        String quorum = w == cluster.config().w() ? "" : " with W=" + w;
+        show(ScenarioExchange.of(key, describePut(coordinator, key, value) + quorum, write));
+        return write;
+    }
+
+    private String describePut(String coordinator, String key, String value) {
+        return "Put “%s” into %s through %s".formatted(value, withoutPrefix(key), coordinator);
     }
 
     /** Reads a key, and shows the read beside the copies. */
     Read readAndShow(String coordinator, String key) {
-        Read read = read(coordinator, key);
+        Read read = cluster.read(coordinator, key);
         show(
                 ScenarioExchange.of(
                         key, "Get " + withoutPrefix(key) + " through " + coordinator, read));
@@ -151,58 +119,23 @@ class ScenarioOperations extends ScenarioClient {
     }
 
     /**
-     * Waits for a condition, which {@code what} describes. Returns the time that it took, in
-     * milliseconds. Fails if the time exceeds {@link #timeout}.
-     */
-    long await(String what, BooleanSupplier condition) throws InterruptedException {
-        long start = System.nanoTime();
-        for (String reason = whyNot(condition); reason != null; reason = whyNot(condition)) {
-            if (System.nanoTime() - start > timeout.toNanos()) {
-                String time = DisplayFormat.duration(timeout.toMillis());
-                throw new ScenarioFailedException(
-                        "After " + time + ", still waiting for " + what + "." + reason);
-            }
-            Thread.sleep(50);
-        }
-        return (System.nanoTime() - start) / Clock.NANOS_PER_MILLI;
-    }
-
-    /**
-     * Returns null if the condition holds, or else the reason, which can be an empty text. A
-     * request that fails means only that the condition does not hold yet, because the node may
-     * answer later.
-     */
-    private static @Nullable String whyNot(BooleanSupplier condition) {
-        try {
-            return condition.getAsBoolean() ? null : "";
-        } catch (ScenarioFailedException e) {
-            return " " + e.getMessage();
-        }
-    }
-
-    /**
      * Waits until every node has received the keys that it owns. A node that lacks keys would fetch
      * them after its next start, together with the writes that it misses in the scenario.
      */
     void awaitNodesHaveTheirKeys() throws InterruptedException {
-        await(
+        cluster.await(
                 "every node to have its keys",
                 () ->
-                        reports().values().stream()
+                        cluster.reports().values().stream()
                                 .allMatch(node -> node.synchronised() && node.pending().isEmpty()));
     }
 
-    /** Whether {@link #heal} would change something that the page shows. */
-    final boolean needsHealing() {
-        return hasFaults() || nodes().contains(addedNode);
-    }
-
-    final List<NodeProcessView> processes() {
-        return nodes().stream().map(id -> node(id).view()).toList();
+    List<NodeProcessView> processes() {
+        return cluster.nodes().stream().map(id -> cluster.node(id).view()).toList();
     }
 
     /** Returns a node that has been ended, started, paused or resumed since {@link #processes}. */
-    final Optional<NodeId> changedSince(List<NodeProcessView> before) {
+    Optional<NodeId> changedSince(List<NodeProcessView> before) {
         return processes().stream()
                 .filter(now -> before.stream().noneMatch(old -> isUnchanged(old, now)))
                 .map(NodeProcessView::id)
@@ -220,138 +153,6 @@ class ScenarioOperations extends ScenarioClient {
         return old.id().equals(now.id()) && (unknown || (sameProcess && samePause));
     }
 
-    /** Ends the temporary settings of the scenario, and leaves nodes and links as they are. */
-    void endSettings() throws InterruptedException {
-        settings.clear();
-        retry(control::endTemporarySettings);
-        evidence("anti-entropy and the delivery of hints have their usual settings");
-    }
-
-    /** Renews the settings and the cut links, which would otherwise expire during a long talk. */
-    void renewFaults() throws InterruptedException {
-        resendSettings();
-        cuts.forEach(control::renewLinkFault);
-    }
-
-    /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
-    void begin() throws InterruptedException {
-        heal();
-        setHintDeliveryEnabled(true);
-    }
-
-    /**
-     * Ends all faults and the temporary settings of the scenario, and removes the node that it
-     * added. Ends the settings twice, because nodes that are down do not receive the first request.
-     */
-    void heal() throws InterruptedException {
-        settings.clear();
-        List<String> _ = control.endFaults();
-        await("every node to be up", () -> areUp(nodes()));
-        retry(control::endFaults);
-        evidence("all " + nodes().size() + " nodes are up, and no fault is left");
-        if (nodes().contains(addedNode)) {
-            await(addedNode + " to be told to leave", () -> leave(addedNode));
-            await(addedNode + " to leave", () -> !nodes().contains(addedNode));
-            evidence(addedNode + " has left, and the other nodes have taken over its keys");
-        }
-        if (!addedNode.isEmpty()) {
-            addedNodeFile.forget();
-        }
-    }
-
-    /**
-     * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if
-     * there are still failures after {@link #RETRY_TIMEOUT}.
-     */
-    private static void retry(Supplier<List<String>> attempt) throws InterruptedException {
-        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
-        for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
-            if (System.nanoTime() > deadline) {
-                throw new ScenarioFailedException(String.join(" ", failures));
-            }
-            Thread.sleep(100);
-        }
-    }
-
-    /** Enables or disables anti-entropy on all nodes, for the time of the scenario. */
-    void setAntiEntropyEnabled(boolean enabled) throws InterruptedException {
-        applySetting(ControlService.ANTI_ENTROPY, new AntiEntropyCommand(enabled, SETTING_SECONDS));
-    }
-
-    /** Enables or disables the delivery of hints on all nodes, for the time of the scenario. */
-    void setHintDeliveryEnabled(boolean enabled) throws InterruptedException {
-        applySetting(ControlService.HINTS, new HintCommand(!enabled, SETTING_SECONDS));
-    }
-
-    private void applySetting(String path, Record command) throws InterruptedException {
-        settings.put(path, command);
-        resendSettings();
-    }
-
-    /**
-     * Sends the temporary settings again, because nodes that were started in the meantime do not
-     * have them, and because the settings end after {@link #SETTING_SECONDS}.
-     */
-    void resendSettings() throws InterruptedException {
-        for (Map.Entry<String, Record> setting : settings.entrySet()) {
-            retry(() -> control.sendToRunningNodes("POST", setting.getKey(), setting.getValue()));
-        }
-    }
-
-    void dropHints(String target) throws InterruptedException {
-        retry(() ->
-                control.sendToRunningNodes(
-                        "DELETE", ControlService.HINTS + "?target=" + target, null));
-    }
-
-    /**
-     * Adds a node and returns its name. Throws {@link ScenarioFailedException} if the node cannot
-     * join.
-     */
-    String join() {
-        return changeRing(() -> {
-            addedNode = control.nextName();
-            addedNodeFile.remember(addedNode);
-            control.add(addedNode);
-            return addedNode;
-        });
-    }
-
-    /** Makes a node leave the ring. Its process ends when it has handed over its data. */
-    boolean leave(String node) {
-        return !changeRing(() -> control.remove(node, false)).isEmpty();
-    }
-
-    private static String changeRing(Supplier<String> change) {
-        try {
-            return change.get();
-        } catch (ControlException e) {
-            if (e.status() != HttpStatus.CONFLICT) {
-                throw e; // the node is unknown, so await() must not try again
-            }
-            throw new ScenarioFailedException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /**
-     * Cuts all links of a node. This also works while the node is not running, because the nodes at
-     * the other ends block the messages.
-     */
-    void cutOff(String node) {
-        for (String other : nodes()) {
-            if (!other.equals(node)) {
-                LinkFaultRequest cut = LinkFaultRequest.cut(node, other);
-                control.injectLinkFault(cut);
-                cuts.add(cut);
-            }
-        }
-    }
-
-    void clearLinkFaults() throws InterruptedException {
-        cuts.clear();
-        retry(control::clearLinkFaults);
-    }
-
     void kill(String... nodes) {
         actInParallel(Action.KILL, nodes);
         evidence(
@@ -362,13 +163,9 @@ class ScenarioOperations extends ScenarioClient {
     void start(String... nodes) throws InterruptedException {
         actInParallel(Action.RESTART, nodes);
         String all = DisplayFormat.list(List.of(nodes));
-        long tookMillis = await(all + " to be up", () -> areUp(List.of(nodes)));
-        resendSettings();
+        long tookMillis = cluster.await(all + " to be up", () -> cluster.areUp(List.of(nodes)));
+        cluster.resendSettings();
         evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + duration(tookMillis));
-    }
-
-    private boolean areUp(List<String> nodes) {
-        return nodes.stream().allMatch(node -> node(node).view().state() == ProcessState.UP);
     }
 
     /** Carries out an action on several nodes at the same time. */
@@ -377,7 +174,8 @@ class ScenarioOperations extends ScenarioClient {
             Stream.of(nodes)
                     .map(name ->
                             CompletableFuture.runAsync(
-                                    () -> act(name, action), run -> new Thread(run).start()))
+                                    () -> cluster.act(name, action),
+                                    run -> new Thread(run).start()))
                     .toList()
                     .forEach(CompletableFuture::join);
         } catch (CompletionException e) {

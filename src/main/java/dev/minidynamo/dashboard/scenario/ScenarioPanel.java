@@ -20,7 +20,6 @@ public record ScenarioPanel(
             String proves,
             List<String> promises,
             int seconds,
-            String warning,
             String state) {
 
         static Item of(ScenarioService.Entry entry) {
@@ -32,8 +31,7 @@ public record ScenarioPanel(
                     scenario.proves(),
                     scenario.promises(),
                     scenario.seconds(),
-                    scenario.warning(),
-                    last == null ? "" : last.state);
+                    last == null ? "" : last.state());
         }
     }
 }

@@ -5,7 +5,7 @@ public sealed interface ScenarioReport permits ScenarioRun, ScenarioService.Entr
 
     default String scenarioName() {
         return switch (this) {
-            case ScenarioRun run -> run.scenario;
+            case ScenarioRun run -> run.scenario();
             case ScenarioService.Entry entry -> entry.scenario().name();
         };
     }

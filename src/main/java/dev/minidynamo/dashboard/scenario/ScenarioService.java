@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs scenarios, one at a time, and keeps the last run of each. */
@@ -30,11 +29,11 @@ public final class ScenarioService {
             implements ScenarioReport {}
 
     private final List<Scenario> scenarios;
-    private final Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory;
+    private final Supplier<ScenarioCluster> clusters;
     private final Consumer<String> onChange;
-    private final Map<String, ScenarioRun> runs = new HashMap<>();
+    private final Map<String, ScenarioRunner> runners = new HashMap<>();
     private final AddedNodeFile addedNode;
-    private @Nullable ScenarioRun current;
+    private @Nullable ScenarioRunner current;
     private boolean lastWaitedForUser;
 
     @Autowired
@@ -48,7 +47,7 @@ public final class ScenarioService {
         this(
                 ScenarioCatalog.ALL,
                 addedNode,
-                log -> new ScenarioOperations(poller, supervisor, http, control, addedNode, log),
+                () -> new RunningCluster(poller, supervisor, http, control, addedNode),
                 name -> {
                     hub.announceChange("scenario/" + name);
                     poller.pollSoon(); // pages get the step together with its effect on the nodes
@@ -60,17 +59,17 @@ public final class ScenarioService {
     ScenarioService(
             List<Scenario> scenarios,
             AddedNodeFile addedNode,
-            Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory,
+            Supplier<ScenarioCluster> clusters,
             Consumer<String> onChange) {
         this.scenarios = scenarios;
         this.addedNode = addedNode;
-        this.operationsFactory = operationsFactory;
+        this.clusters = clusters;
         this.onChange = onChange;
     }
 
     public synchronized List<Entry> all() {
         return scenarios.stream()
-                .map(scenario -> new Entry(scenario, runs.get(scenario.name())))
+                .map(scenario -> new Entry(scenario, lastRun(scenario.name())))
                 .toList();
     }
 
@@ -91,7 +90,7 @@ public final class ScenarioService {
      */
     public synchronized @Nullable ScenarioPanel panel(@Nullable String name) {
         if (current != null && current.running()) {
-            return panelOf(current.scenario);
+            return panelOf(current.snapshot().scenario());
         }
         return name == null ? null : panelOf(name);
     }
@@ -104,9 +103,9 @@ public final class ScenarioService {
                         .filter(item -> item.name().equals(name))
                         .findFirst()
                         .orElse(items.getFirst());
-        ScenarioRun last = runs.get(name);
+        ScenarioRun last = lastRun(name);
         return new ScenarioPanel(
-                items, shown, last == null ? null : last.story(), lastWaitedForUser);
+                items, shown, last == null ? null : ScenarioStory.of(last), lastWaitedForUser);
     }
 
     /**
@@ -120,33 +119,36 @@ public final class ScenarioService {
         Scenario scenario = find(name).scenario();
         requireNoneRunning();
         current =
-                new ScenarioRun(
-                        scenario,
-                        waitsForUser,
-                        pause,
-                        () -> onChange.accept(name),
-                        operationsFactory);
-        runs.put(name, current);
+                new ScenarioRunner(
+                        scenario, waitsForUser, pause, () -> onChange.accept(name), clusters.get());
+        runners.put(name, current);
         if (pause.isPositive()) { // the runs of scripts say nothing about a speaker's choice
             lastWaitedForUser = waitsForUser;
         }
         current.start();
-        return current;
+        return current.snapshot();
     }
 
     /** Returns the run that is in progress, if there is one. */
-    public synchronized Optional<ScenarioRun> running() {
-        return Optional.ofNullable(current).filter(ScenarioRun::running);
+    public Optional<ScenarioRun> running() {
+        return activeRunner().map(ScenarioRunner::snapshot);
+    }
+
+    synchronized Optional<ScenarioRunner> activeRunner() {
+        return Optional.ofNullable(current).filter(ScenarioRunner::running);
+    }
+
+    private synchronized Optional<ScenarioRunner> lastRunner(String name) {
+        return Optional.ofNullable(runners.get(name));
+    }
+
+    private @Nullable ScenarioRun lastRun(String name) {
+        return lastRunner(name).map(ScenarioRunner::snapshot).orElse(null);
     }
 
     /** Carries out a user's change of the cluster. A running scenario is stopped first. */
     public <T> T intervene(Intervention intervention, Supplier<T> change) {
-        return running().map(run -> run.stopFor(intervention, change)).orElseGet(change);
-    }
-
-    /** Returns what a run of a scenario changes for good; usually an empty text. */
-    public String warning(String name) {
-        return find(name).scenario().warning();
+        return activeRunner().map(runner -> runner.stopFor(intervention, change)).orElseGet(change);
     }
 
     /** Returns the node that an unfinished scenario has left in the ring, or an empty text. */
@@ -174,23 +176,17 @@ public final class ScenarioService {
         if (current != null && current.running()) {
             throw new ControlException(
                     "The scenario %s is running. Wait for it or abort it."
-                            .formatted(current.scenario));
+                            .formatted(current.snapshot().scenario()));
         }
     }
 
     public Entry next(String name) {
-        Entry entry = find(name);
-        if (entry.last() != null) {
-            entry.last().next();
-        }
-        return entry;
+        lastRunner(name).ifPresent(ScenarioRunner::next);
+        return find(name);
     }
 
     public Entry abort(String name) {
-        Entry entry = find(name);
-        if (entry.last() != null) {
-            entry.last().abort();
-        }
-        return entry;
+        lastRunner(name).ifPresent(ScenarioRunner::abort);
+        return find(name);
     }
 }

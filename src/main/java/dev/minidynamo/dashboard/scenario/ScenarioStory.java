@@ -1,9 +1,14 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
+import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
+import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
+import dev.minidynamo.dashboard.scenario.ScenarioRun.Step;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,7 +17,7 @@ import java.util.List;
  * @param state running, passed, failed or aborted
  * @param waiting whether it pauses before its next step
  * @param steps all steps, also those that have not begun, but no healing that has nothing to do
- * @param verdict empty while it runs
+ * @param verdict empty while it runs, unless the script has failed or was stopped
  * @param keys the keys that the table shows beside it
  * @param exchanges the latest requests, oldest first
  */
@@ -41,6 +46,18 @@ public record ScenarioStory(
             List<String> evidence,
             long tookMillis) {
 
+        static Line of(Step step, boolean current) {
+            // The page usually leaves out the first healing, so it does not say "again".
+            boolean again = step.title().equals(ScenarioRunner.LAST_HEALING_TITLE);
+            return new Line(
+                    again ? ScenarioRunner.HEALING_TITLE : step.title(),
+                    step.state().word(),
+                    current ? step.watch() : "",
+                    step.progress(),
+                    step.evidence(),
+                    step.tookMillis());
+        }
+
         static Line notBegun(String title, boolean mayBegin) {
             return new Line(title, mayBegin ? "pending" : "skipped", "", "", List.of(), 0);
         }
@@ -59,6 +76,32 @@ public record ScenarioStory(
 
     public ScenarioStory {
         verdict = withUnitsJoined(verdict);
+    }
+
+    static ScenarioStory of(ScenarioRun run) {
+        boolean inScript = run.phase().isInScript();
+        List<Line> lines = new ArrayList<>();
+        List<Line> cleanUp = new ArrayList<>();
+        for (Step step : run.steps()) {
+            if (step.shown() || step.state() == State.FAILED) {
+                boolean cleans = step.role() == Role.CLEAN_UP;
+                boolean current =
+                        step.equals(run.steps().getLast()) && (cleans ? run.running() : inScript);
+                (cleans ? cleanUp : lines).add(Line.of(step, current));
+            }
+        }
+        run.notBegun().forEach(title -> lines.add(Line.notBegun(title, inScript)));
+        lines.addAll(cleanUp);
+        String verdict = run.phase() == Phase.HEALING ? "" : run.ending();
+        return new ScenarioStory(
+                run.state(),
+                run.waiting(),
+                lines,
+                verdict,
+                run.startedMillis(),
+                run.tookMillis(),
+                run.keys(),
+                run.exchanges());
     }
 
     /** Keeps a line from breaking between a number and its unit. */
@@ -91,6 +134,6 @@ public record ScenarioStory(
     /** Returns what screen readers say when it changes: the current step, or the verdict. */
     public String announcement() {
         Line step = currentStep();
-        return step == null ? verdict : step.title + ". " + step.watch;
+        return step == null || !verdict.isEmpty() ? verdict : step.title + ". " + step.watch;
     }
 }

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,24 +12,26 @@ import java.util.function.Predicate;
  */
 final class ShoppingCartScenario implements Scenario.Script {
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final String alone;
     private final List<String> others;
     private final String cart;
     private final String ordinary;
 
-    ShoppingCartScenario(ScenarioOperations cluster) {
+    ShoppingCartScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
         List<String> prefixes = cluster.config().siblings();
-        cluster.check(
+        operations.check(
                 !prefixes.isEmpty(),
                 "This cluster has no keys that keep both values. Configure some in nodes.json:"
                         + " \"siblings\": [\"cart/\"].");
         List<String> nodes = cluster.nodes();
-        this.cluster = cluster;
         this.alone = nodes.getFirst();
         this.others = nodes.subList(1, nodes.size());
-        this.cart = ScenarioKeySet.ofTwoNodes(cluster, prefixes.getFirst(), "ann");
-        this.ordinary = ScenarioKeySet.ofTwoNodes(cluster, "", "plain");
+        this.cart = ScenarioKeySet.ofTwoNodes(operations, prefixes.getFirst(), "ann");
+        this.ordinary = ScenarioKeySet.ofTwoNodes(operations, "", "plain");
     }
 
     @Override
@@ -38,13 +40,15 @@ final class ShoppingCartScenario implements Scenario.Script {
         return List.of(
                 new ScenarioStep(
                         "Cut " + alone + " off from " + DisplayFormat.list(others),
-                        cluster.withoutPrefix(
+                        operations.withoutPrefix(
                                 "The key %s is a cart, which keeps concurrent values. The key %s is an ordinary one."
                                         .formatted(cart, ordinary)),
                         this::split),
                 new ScenarioStep(
                         "Write milk to both keys through " + alone,
-                        "Only " + alone + " gets the milk.",
+                        "These writes ask for only one copy (W=1), so "
+                                + alone
+                                + " can store the milk alone.",
                         () -> add(alone, "milk")),
                 new ScenarioStep(
                         "Write bread to both keys through " + second,
@@ -62,36 +66,34 @@ final class ShoppingCartScenario implements Scenario.Script {
     }
 
     private void split() {
-        cluster.show(List.of(cart, ordinary));
+        operations.show(List.of(cart, ordinary));
         cluster.cutOff(alone);
-        cluster.evidence(alone + " and the others cannot exchange messages");
+        operations.evidence(alone + " and the others cannot exchange messages");
     }
 
     private void add(String coordinator, String item) {
         for (String key : List.of(ordinary, cart)) {
-            Write write = cluster.write(coordinator, key, item, "", 1);
-            cluster.showPut(coordinator, key, item, write);
-            cluster.checkStored(key, write);
+            operations.checkStored(key, operations.putAndShow(coordinator, key, item, 1));
         }
-        cluster.evidence("both writes succeeded, with w=1");
+        operations.evidence("both writes succeeded, with w=1");
     }
 
     private void heal() throws InterruptedException {
         cluster.clearLinkFaults();
         await(cart, List.of("bread", "milk"));
         await(ordinary, List.of("bread"));
-        cluster.readAndShow(alone, ordinary);
-        cluster.readAndShow(alone, cart);
-        cluster.evidence("the cart has bread and milk, the ordinary key only bread");
+        operations.readAndShow(alone, ordinary);
+        operations.readAndShow(alone, cart);
+        operations.evidence("the cart has bread and milk, the ordinary key only bread");
     }
 
     private void merge() throws InterruptedException {
-        ScenarioClient.Read both = cluster.read(alone, cart);
+        ScenarioCluster.Read both = cluster.read(alone, cart);
         Write merged = cluster.write(alone, cart, "bread, milk", both.context(), 0);
-        cluster.showPut(alone, cart, "bread, milk", merged);
-        cluster.checkStored(cart, merged);
+        operations.showPut(alone, cart, "bread, milk", merged);
+        operations.checkStored(cart, merged);
         await(cart, List.of("bread, milk"));
-        cluster.evidence("every node answers with the one value “bread, milk”");
+        operations.evidence("every node answers with the one value “bread, milk”");
     }
 
     private void await(String key, List<String> values) throws InterruptedException {

@@ -9,15 +9,17 @@ final class TombstoneScenario implements Scenario.Script {
 
     private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
 
-    private final ScenarioOperations cluster;
+    private final ScenarioOperations operations;
+    private final ScenarioCluster cluster;
     private final ScenarioKeySet keys;
     private final String writer;
     private final String victim;
     private int reads;
 
-    TombstoneScenario(ScenarioOperations cluster) {
-        this.cluster = cluster;
-        this.keys = new ScenarioKeySet(cluster);
+    TombstoneScenario(ScenarioOperations operations) {
+        this.operations = operations;
+        this.cluster = operations.cluster();
+        this.keys = new ScenarioKeySet(operations);
         this.writer = cluster.nodes().get(0);
         this.victim = cluster.nodes().get(1);
     }
@@ -49,12 +51,12 @@ final class TombstoneScenario implements Scenario.Script {
     }
 
     private void delete() {
-        cluster.kill(victim);
+        operations.kill(victim);
         keys.delete(writer);
     }
 
     private void restart() throws InterruptedException {
-        cluster.start(victim);
+        operations.start(victim);
         reads += keys.checkAllDeleted();
     }
 
@@ -62,12 +64,12 @@ final class TombstoneScenario implements Scenario.Script {
         cluster.setAntiEntropyEnabled(true);
         long tookMillis =
                 cluster.await("every replica to hold the delete", () -> keys.onAllOwners(writer));
-        cluster.evidence(
+        operations.evidence(
                 "every replica holds the acknowledged delete after " + duration(tookMillis));
         cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
         long rounds = comparisons();
         cluster.await("another comparison by " + victim, () -> comparisons() > rounds);
-        cluster.evidence(victim + " compared its data with another replica");
+        operations.evidence(victim + " compared its data with another replica");
     }
 
     private long comparisons() {
@@ -78,7 +80,7 @@ final class TombstoneScenario implements Scenario.Script {
 
     private void readAgain() {
         reads += keys.checkAllDeleted();
-        cluster.check(keys.onAllOwners(writer), "A replica no longer holds the delete.");
+        operations.check(keys.onAllOwners(writer), "A replica no longer holds the delete.");
     }
 
     @Override

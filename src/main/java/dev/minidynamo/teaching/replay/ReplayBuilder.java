@@ -304,7 +304,9 @@ public final class ReplayBuilder {
                 quorums,
                 rings.stream().map(ring -> picture(new Ring(ring.members()), places)).toList(),
                 places.stream()
-                        .map(key -> Recording.Place.of(VisibleKeyText.of(key), key, places))
+                        .map(key ->
+                                Recording.Place.of(
+                                        builder.withShortKeys(VisibleKeyText.of(key)), key, places))
                         .toList(),
                 versions.list(),
                 List.copyOf(builder.states.keySet()),

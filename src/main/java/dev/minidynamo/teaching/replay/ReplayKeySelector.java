@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
@@ -53,10 +54,14 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
                         .mapToLong(UsedKey::completeFrom)
                         .findFirst()
                         .orElse(choice.fromMicros());
-        return new ReplayKeySelector(
+        List<Key> keys =
                 shown.stream()
                         .filter(usedKey -> usedKey.completeFrom <= from)
                         .map(UsedKey::key)
+                        .toList();
+        return new ReplayKeySelector(
+                keys.stream()
+                        .filter(key -> !ScenarioKeyNames.isSuperseded(key, keys))
                         .limit(MAX_SHOWN)
                         .toList(),
                 from);

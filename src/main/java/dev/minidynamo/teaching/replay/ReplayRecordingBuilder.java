@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
@@ -31,6 +32,10 @@ public final class ReplayRecordingBuilder {
     private final List<String> names;
     private final List<Key> keys;
     private final StateChangeText changes;
+
+    /** The names that pages give to the keys of scenarios, by the whole key. */
+    private final Map<String, String> shortNames = new LinkedHashMap<>();
+
     private final List<String> sentences = new ArrayList<>();
     private final List<ReplayChapter> begun = new ArrayList<>();
     private List<RecordedNodeState> shown = List.of();
@@ -42,6 +47,23 @@ public final class ReplayRecordingBuilder {
         this.names = names;
         this.keys = keys;
         this.changes = changes;
+        List<String> texts =
+                keys.stream().filter(key -> !key.isHidden()).map(Key::toString).toList();
+        for (String key : texts) {
+            String name = ScenarioKeyNames.nameAmong(key, texts);
+            if (!name.equals(key)) {
+                shortNames.put(key, name);
+            }
+        }
+    }
+
+    /** Returns a text in which the keys of scenarios are named as on the other pages. */
+    String withShortKeys(String text) {
+        String result = text;
+        for (Map.Entry<String, String> name : shortNames.entrySet()) {
+            result = result.replace(name.getKey(), name.getValue());
+        }
+        return result;
     }
 
     /** Shows messages from now on. Until then, only steps and changes of nodes are shown. */
@@ -60,8 +82,10 @@ public final class ReplayRecordingBuilder {
         }
         int event = events.size();
         boolean asks = from == Recording.CLIENT;
+        MessageLabel named =
+                new MessageLabel(label.kind(), label.label(), withShortKeys(label.text()));
         messages.add(
-                label.message(from, to, asks ? event - 1 : event, asks ? event : Recording.NEVER));
+                named.message(from, to, asks ? event - 1 : event, asks ? event : Recording.NEVER));
         sentences.add(name(from) + " to " + name(to) + ": " + label.text());
         return messages.size() - 1;
     }
@@ -128,7 +152,12 @@ public final class ReplayRecordingBuilder {
                 now.stream()
                         .map(state -> states.computeIfAbsent(state, _ -> states.size()))
                         .toList();
-        events.add(new Recording.Event(micros, ring, numbers, List.copyOf(sentences)));
+        events.add(
+                new Recording.Event(
+                        micros,
+                        ring,
+                        numbers,
+                        sentences.stream().map(this::withShortKeys).toList()));
         sentences.clear();
         shown = now;
     }
@@ -138,7 +167,7 @@ public final class ReplayRecordingBuilder {
         end(event - 1, "");
         int from = Math.max(0, event - 1);
         int marks = keys.isEmpty() ? 0 : Recording.Step.ALL_MARKS;
-        steps.add(new Recording.Step(text, from, event, marks, false));
+        steps.add(new Recording.Step(withShortKeys(text), from, event, marks, false));
         scenes.add(
                 new Replay.Scene(key == null ? -1 : keys.indexOf(key), request, beginsLatestFault));
     }

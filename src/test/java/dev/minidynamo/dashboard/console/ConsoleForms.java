@@ -19,6 +19,16 @@ public final class ConsoleForms {
     }
 
     public static ConsoleForm of(Map<String, String> fields, ClusterSnapshot cluster) {
-        return JsonMapper.shared().convertValue(fields, ConsoleFields.class).request(cluster);
+        return fields(fields).request(cluster);
+    }
+
+    static ConsoleFields fields(Map<String, ?> fields) {
+        JsonMapper mapper = JsonMapper.shared();
+        return new ConsoleFields(
+                mapper.convertValue(fields, ConsoleTarget.class),
+                mapper.convertValue(fields, ConsoleFields.Entry.class),
+                mapper.convertValue(fields, ConsoleFields.Kept.class),
+                mapper.convertValue(fields, ConsoleFields.Condition.class),
+                mapper.convertValue(fields, ConsoleFields.Confirmation.class));
     }
 }

@@ -4,7 +4,6 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 
@@ -27,9 +26,7 @@ class ConsoleQuestionTest {
     @CsvSource({"stored, true", "hinted, true", "deleted, false", "new, false"})
     void aPutIsAskedAboutOnlyIfItMayReplaceAValue(String key, boolean asks) {
         ConsoleFields put =
-                JsonMapping.MAPPER.convertValue(
-                        Map.of("operation", "put", "key", key, "filledKey", key),
-                        ConsoleFields.class);
+                ConsoleForms.fields(Map.of("operation", "put", "key", key, "filledKey", key));
 
         assertThat(ConsoleQuestion.about(put, cluster) != null).isEqualTo(asks);
     }

@@ -78,11 +78,11 @@ class KeyListingTest {
                 .isEqualTo(
                         Map.of(
                                 "n1",
-                                new FolderLag(7, 7, false),
+                                FolderLag.notOld(7, 7),
                                 "n3",
-                                new FolderLag(11, 11, false),
+                                FolderLag.notOld(11, 11),
                                 "n4",
-                                new FolderLag(4, 4, false)));
+                                FolderLag.notOld(4, 4)));
         assertThat(KeyListing.of(QUERY, pages, false, QUIET, "").total().about())
                 .isEqualTo("about ");
     }
@@ -99,7 +99,7 @@ class KeyListingTest {
 
         assertThat(count.tally().keys()).isEqualTo(7);
         assertThat(count.certain()).isFalse();
-        assertThat(count.shares().get("n2")).isEqualTo(new FolderLag(keys, 7, false));
+        assertThat(count.shares().get("n2")).isEqualTo(FolderLag.notOld(keys, 7));
     }
 
     @Test
@@ -159,7 +159,7 @@ class KeyListingTest {
 
         assertThat(listing.total().shares())
                 .isEqualTo(listing.rows().getFirst().count().shares())
-                .containsEntry("n3", new FolderLag(1, 1, false));
+                .containsEntry("n3", FolderLag.notOld(1, 1));
     }
 
     private static Map<String, Tally> tally(String figures, long cellHash) {
@@ -185,10 +185,10 @@ class KeyListingTest {
 
     @Test
     void onlyABarThatIsNotFullHasAPercentage() {
-        assertThat(new FolderLag(999, 1_000, false).percent()).isEqualTo("99 %");
-        assertThat(new FolderLag(100, 100, true, 70, 0, false, false).percent()).isEqualTo("30 %");
-        assertThat(new FolderLag(100, 100, false).percent()).isEmpty();
-        assertThat(new FolderLag(90, 100, true).percent()).isEmpty();
+        assertThat(FolderLag.notOld(999, 1_000).percent()).isEqualTo("99 %");
+        assertThat(FolderLag.withOldCopies(100, 100, 70).percent()).isEqualTo("30 %");
+        assertThat(FolderLag.notOld(100, 100).percent()).isEmpty();
+        assertThat(FolderLag.withOldCopies(90, 100, 0).percent()).isEmpty();
     }
 
     @Test
@@ -221,13 +221,13 @@ class KeyListingTest {
                 .isEqualTo(
                         Map.of(
                                 "n1",
-                                new FolderLag(1, 1, true),
+                                FolderLag.withOldCopies(1, 1, 0),
                                 "n2",
-                                new FolderLag(1, 1, false),
+                                FolderLag.notOld(1, 1),
                                 "n4",
-                                new FolderLag(0, 0, false)));
+                                FolderLag.notOld(0, 0)));
         assertThat(listing.rows().getLast().count().shares().get("n1"))
-                .isEqualTo(new FolderLag(0, 1, false));
+                .isEqualTo(FolderLag.notOld(0, 1));
         assertThatThrownBy(() -> KeyListing.nameOf("?")).hasMessageContaining("not valid");
     }
 

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** A model of a cluster of three nodes, in which all but a write happens at once. */
-final class ModelCluster extends ScenarioOperations {
+final class ModelCluster implements ScenarioCluster {
 
     /** What a store may do wrong; each must make one scenario fail. */
     enum Bug {
@@ -39,6 +41,7 @@ final class ModelCluster extends ScenarioOperations {
         LOSES_ACKNOWLEDGED,
         WRITES_WITHOUT_QUORUM,
         NEVER_SUSPECTS,
+        WAITS_FOR_PAUSED,
         FORGETS_WHO_JOINS,
         KEEPS_ONE,
         IGNORES_CONDITIONS,
@@ -75,10 +78,13 @@ final class ModelCluster extends ScenarioOperations {
     private long rounds;
     private int healed;
 
-    /** It asks nobody, and so needs nothing of what a running cluster is reached by. */
-    ModelCluster(Bug bug, Log log) {
-        super(null, null, null, null, null, log);
-        this.timeout = Duration.ofMillis(1_500);
+    /** Whether the dashboard runs the nodes itself. */
+    boolean startsNodes = true;
+
+    /** A healing waits until this is open. */
+    CountDownLatch mayHeal = new CountDownLatch(0);
+
+    ModelCluster(Bug bug) {
         this.bug = bug;
         NODES.forEach(node -> stores.put(node, new TreeMap<>()));
         NODES.forEach(node -> hintsFor.put(node, new TreeMap<>()));
@@ -89,7 +95,7 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    Ring ring() {
+    public Ring ring() {
         return ring;
     }
 
@@ -102,15 +108,25 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    void begin() {}
+    public void begin(Consumer<String> evidence) {}
 
     @Override
-    synchronized boolean hasFaults() {
+    public Duration timeout() {
+        return Duration.ofMillis(1_500);
+    }
+
+    @Override
+    public boolean canAddNodes() {
+        return startsNodes;
+    }
+
+    @Override
+    public synchronized boolean needsHealing() {
         return !dead.isEmpty() || !paused.isEmpty() || !cut.isEmpty();
     }
 
     @Override
-    synchronized void endSettings() {
+    public synchronized void endSettings() {
         antiEntropy = true;
         delivery = true;
     }
@@ -120,13 +136,13 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized Read readStrictly(String through, String key) {
+    public synchronized Read readStrictly(String through, String key) {
         return new Read(
                 read(through, key).values(), "", "v" + stores.get(through).get(key).version());
     }
 
     @Override
-    synchronized Write writeStrictly(
+    public synchronized Write writeStrictly(
             String through, String key, String value, @Nullable ConditionHeader condition) {
         if (condition != null && bug == Bug.REFUSES_CONDITIONS) {
             return new Write(503, "", "rejected", "", 1000, through + " says: n3 is too old.");
@@ -141,7 +157,12 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized void heal() {
+    public void heal(Consumer<String> evidence) throws InterruptedException {
+        mayHeal.await();
+        endFaults();
+    }
+
+    private synchronized void endFaults() {
         healed++;
         cut.clear();
         dead.clear();
@@ -189,12 +210,12 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    void act(String id, Action action) {
+    public void act(String id, Action action) {
         node(id).act(action);
     }
 
     @Override
-    NodeProcessControl node(String id) {
+    public NodeProcessControl node(String id) {
         return new NodeProcessControl() {
             @Override
             public NodeId id() {
@@ -241,29 +262,29 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized void setAntiEntropyEnabled(boolean on) {
+    public synchronized void setAntiEntropyEnabled(boolean on) {
         antiEntropy = on;
         settle();
     }
 
     @Override
-    synchronized void setHintDeliveryEnabled(boolean on) {
+    public synchronized void setHintDeliveryEnabled(boolean on) {
         delivery = on;
         settle();
     }
 
     @Override
-    void resendSettings() {}
+    public void resendSettings() {}
 
     @Override
-    void renewFaults() {}
+    public void renewFaults() {}
 
     private boolean owns(String node, String key) {
         return ring.preferenceList(Key.utf8(key)).isOwner(new NodeId(node));
     }
 
     @Override
-    synchronized String join() {
+    public synchronized String join() {
         stores.put("n4", new TreeMap<>());
         hintsFor.put("n4", new TreeMap<>());
         ring.replaceWith(new Ring(ring.members().with(member("n4"))));
@@ -275,14 +296,14 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized boolean leave(String node) {
+    public synchronized boolean leave(String node) {
         ring.replaceWith(new Ring(ring.members().without(new NodeId(node))));
         stores.remove(node).forEach((key, cell) -> nodes().forEach(o -> merge(o, key, cell)));
         return true;
     }
 
     @Override
-    synchronized void dropHints(String target) {
+    public synchronized void dropHints(String target) {
         hintsFor.get(target).clear();
     }
 
@@ -290,18 +311,18 @@ final class ModelCluster extends ScenarioOperations {
     private final Map<String, Set<String>> carts = new TreeMap<>();
 
     @Override
-    synchronized void cutOff(String node) {
+    public synchronized void cutOff(String node) {
         cut.add(node);
     }
 
     @Override
-    synchronized void clearLinkFaults() {
+    public synchronized void clearLinkFaults() {
         cut.clear();
         settle();
     }
 
     @Override
-    synchronized Read read(String through, String key) {
+    public synchronized Read read(String through, String key) {
         Set<String> several = carts.get(key);
         String one = newest(key);
         return several == null
@@ -310,7 +331,7 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    Write write(String through, String key, @Nullable String value, String context, int w) {
+    public Write write(String through, String key, @Nullable String value, String context, int w) {
         LockSupport.parkNanos(WRITE_NANOS);
         if (key.startsWith("cart/") && value != null) {
             synchronized (this) {
@@ -340,7 +361,8 @@ final class ModelCluster extends ScenarioOperations {
                 (gets ? stores : hintsFor).get(node).put(key, cell);
             }
         }
-        return new Write(200, "v" + version, "written", up + " of 2", 1000, "");
+        long micros = bug == Bug.WAITS_FOR_PAUSED && !paused.isEmpty() ? 500_000 : 1000;
+        return new Write(200, "v" + version, "written", up + " of 2", micros, "");
     }
 
     private @Nullable String newest(String key) {
@@ -359,7 +381,7 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized List<KeyReplicasReport.Replica> inspect(String through, String key) {
+    public synchronized List<KeyReplicasReport.Replica> inspect(String through, String key) {
         List<KeyReplicasReport.Replica> held = new ArrayList<>();
         for (String node : nodes()) {
             Cell cell = reachable(node) ? stores.get(node).get(key) : null;
@@ -373,7 +395,7 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized Map<String, NodeReport> reports() {
+    public synchronized Map<String, NodeReport> reports() {
         settle();
         List<Map<String, Object>> targets = new ArrayList<>();
         hintsFor.forEach(

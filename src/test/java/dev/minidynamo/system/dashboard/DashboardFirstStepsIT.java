@@ -111,7 +111,9 @@ class DashboardFirstStepsIT extends DashboardFixture {
         page.locator("#step-import").click();
         seen(page.locator("#guide")).isVisible();
         page.locator("[data-nav=live]").click();
-        seen(page.locator("#first-steps")).isHidden();
+        seen(page.locator("#step-import")).isHidden();
+        page.locator("#step-fallback").click();
+        seen(page.locator("#report-title")).hasText("Sloppy quorum and hinted handoff");
     }
 
     @Test
@@ -158,6 +160,8 @@ class DashboardFirstStepsIT extends DashboardFixture {
         page.locator("#console-key").fill("first");
         page.locator("#console-form [value=get]").click();
         seen(page.locator("#console-result .value"))
+                .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+        seen(page.locator("[data-nav=keys]"))
                 .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
     }
 

@@ -197,8 +197,7 @@ class DashboardScenariosIT extends DashboardFixture {
     void aClickerLeadsThroughTheLastSeatOnTheBigScreen() {
         Page page = openOnALaptop("/?scenario=last-seat");
         page.getByText("Run on the big screen").click();
-        seen(page.locator("main")).containsText("may return to a version before 1.3.0");
-        page.getByText("Run the scenario").click();
+
         seen(page.locator("#stream")).hasAttribute("data-state", "live");
         List<String> keys = List.of("ArrowRight", "PageDown", "Space");
         List<String> seats = List.of("free", "Ann", "Bob", "free", "Ann", "Ann");
@@ -214,6 +213,8 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(page.locator(".exchange").last()).containsText("412 condition failed");
         seen(page.locator("#nodes-title .key-name")).hasText("seat-2");
         assertThat(violations(page)).isEmpty();
+        page.getByText("Next step").click();
+        seen(page.locator("[data-side-by-side] .copy")).hasText(new String[] {"Bob", "Ann"});
         page.getByText("Finish").click();
         seen(page.locator("#scenario-step")).containsText("Passed: Without a condition");
     }

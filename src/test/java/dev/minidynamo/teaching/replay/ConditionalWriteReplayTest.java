@@ -223,4 +223,15 @@ class ConditionalWriteReplayTest {
                         assertThat(ReplayNotesJson.write(new ReplayNotePage(1, 1, List.of(entry))))
                                 .hasSizeLessThan(2_000));
     }
+
+    @Test
+    void theKeyOfAScenarioHasTheNameThatTheOtherPagesShow() {
+        nodes.put(1, "scenario:mydviyz1:seat-1", "Ann").put(1, "scenario:mydviyz2:seat-1", "Bob");
+
+        Recording recording = nodes.replay(null).recording();
+
+        assertThat(recording.keys()).extracting(Recording.Place::name).containsExactly("seat-1");
+        assertThat(nodes.steps(null)).singleElement().asString().contains("writes seat-1 = Bob");
+        assertThat(recording.toString()).doesNotContain("scenario:");
+    }
 }

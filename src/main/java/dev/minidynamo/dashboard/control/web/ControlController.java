@@ -104,7 +104,7 @@ class ControlController {
         if (run != null && forms.canAsk()) {
             String text =
                     "The scenario “%s” is running, and cannot go on after this change. "
-                                    .formatted(run.title)
+                                    .formatted(run.title())
                             + (intervention.heals()
                                     ? ""
                                     : "Its faults stay until you press Heal all. ")
@@ -232,11 +232,7 @@ class ControlController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
         Duration pause = Duration.ofSeconds(form.pauseSeconds());
-        String warning = scenarios.warning(name);
-        if (!warning.isEmpty() && forms.canAsk()) {
-            throw new UnconfirmedActionException(
-                    "This cannot be undone", warning, "run the scenario");
-        }
+        ScenarioService.Entry _ = scenarios.find(name); // an unknown name leaves Traffic on
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
         return scenarios.start(name, form.waits(), pause);
     }

@@ -4,6 +4,7 @@ import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.keys.KeysException;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Done;
 import dev.minidynamo.dashboard.keys.editor.ChangeOutcome.Refusal;
+import dev.minidynamo.store.model.Cell;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -37,6 +38,9 @@ public class KeyChangeService {
         StoredValue base = stored.valueOrNewest(version);
         boolean changed = !stored.versions().equals(form.seen());
         boolean hasNoValue = upload == null && form.value() == null;
+        if (hasExpired(stored, form)) {
+            return conflict(stored, form, editor.unreadWrite(stored));
+        }
         if (changed && hasNoValue && stored.values().size() != 1) {
             return conflict(stored, form, null);
         }
@@ -81,6 +85,15 @@ public class KeyChangeService {
         return editor.delete(stored, form);
     }
 
+    /** Whether the value that the editor has shown is gone, and its time of expiry has passed. */
+    private static boolean hasExpired(StoredKey stored, ValueForm form) {
+        long expiry = form.keptExpiryMillis();
+        return stored.values().isEmpty()
+                && !form.seen().isEmpty()
+                && expiry != Cell.NEVER
+                && expiry <= System.currentTimeMillis();
+    }
+
     /** Whether a change would replace a write about which the user has not been told. */
     private static boolean hasNews(
             StoredKey stored, @Nullable UnreadWrite elsewhere, ValueForm form) {
@@ -95,6 +108,8 @@ public class KeyChangeService {
         String text;
         if (stored.versions().equals(form.seen())) {
             text = "";
+        } else if (hasExpired(stored, form)) {
+            text = "The value has expired since you opened it. ";
         } else if (stored.values().isEmpty()) {
             text = "This key was deleted or has expired since you opened it. ";
         } else if (form.seen().isEmpty()) {

@@ -193,7 +193,12 @@ class KeysPageController {
             boolean anyway) {
         KeysAddress opened = address.open(stored.key());
         return switch (changes.save(stored, address.version(), form, upload, anyway)) {
-            case Done done -> frame.done(opened.toString(), true, done.text());
+            case Done done -> {
+                if (form.isConditional()) {
+                    frame.keepCondition();
+                }
+                yield frame.done(opened.toString(), true, done.text());
+            }
             case Outdated outdated -> showCurrent(opened, stored.key(), form, outdated);
             // A conflict shows the stored value, so a new key is opened for it.
             case Refusal refusal ->

@@ -73,6 +73,11 @@ class KeysPageFrame {
         return redirect(target);
     }
 
+    /** Makes the next page tick the editor's condition again. */
+    void keepCondition() {
+        RequestContextUtils.getOutputFlashMap(request).put("keepsCondition", true);
+    }
+
     static ModelAndView redirect(String target) {
         RedirectView view = new RedirectView(target);
         view.setExposeModelAttributes(false);

@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleQuestion;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LastGet;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 
@@ -48,11 +49,16 @@ class ConsoleController {
 
     @PostMapping("/console")
     ModelAndView console(
-            ConsoleFields fields,
+            ConsoleTarget target,
+            ConsoleFields.Entry entry,
+            ConsoleFields.Kept kept,
+            ConsoleFields.Condition condition,
+            ConsoleFields.Confirmation confirmation,
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
             @RequestParam Map<String, String> sent) {
+        ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
         ModelMap answer =
-                new ModelMap("filledKey", fields.hasFilledKey() ? fields.filledKey() : "");
+                new ModelMap("filledKey", fields.hasFilledKey() ? confirmation.filledKey() : "");
         ConsoleQuestion question = ConsoleQuestion.about(fields, poller.snapshot());
         ConsoleForm form;
         if (question == null) {
@@ -66,13 +72,19 @@ class ConsoleController {
             return new ModelAndView("parts/console :: result", answer).addObject("form", form);
         }
         poller.look();
-        return page.view(fields, form, new LivePageQuery(sent.get("scenario"), null))
+        return page.view(target, form, new LivePageQuery(sent.get("scenario"), null))
                 .addAllObjects(answer);
     }
 
     /** Returns the question that a request of either console would get, and sends nothing. */
     @PostMapping("/parts/question")
-    ModelAndView question(ConsoleFields fields) {
+    ModelAndView question(
+            ConsoleTarget target,
+            ConsoleFields.Entry entry,
+            ConsoleFields.Kept kept,
+            ConsoleFields.Condition condition,
+            ConsoleFields.Confirmation confirmation) {
+        ConsoleFields fields = new ConsoleFields(target, entry, kept, condition, confirmation);
         return new ModelAndView("parts/dialogs :: question")
                 .addObject("question", ConsoleQuestion.about(fields, poller.snapshot()));
     }
@@ -82,19 +94,21 @@ class ConsoleController {
         try {
             ConsoleForm form = fields.request(poller.snapshot());
             ConsoleResult result = console.run(form);
-            if (fragments.choose(fields) != null) {
+            if (fragments.choose(fields.target()) != null) {
                 history.add(form, result, poller.snapshot());
             }
             long now = System.currentTimeMillis(); // the time of the answer
             answer.addAttribute("result", result)
                     .addAttribute("replicaAnswers", lateAnswers.add(form, result, now))
                     .addAttribute("lastGet", LastGet.after(form, result, poller.snapshot()))
+                    .addAttribute("options", form.unusualOptions(poller.snapshot()))
                     .addAttribute("now", now);
             return form;
         } catch (IllegalArgumentException e) {
             answer.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""))
                     .addAttribute("unsent", true);
-            return fields.keyAndValue().request(poller.snapshot());
+            return ConsoleFields.ofLink(fields.target(), fields.entry().value())
+                    .request(poller.snapshot());
         }
     }
 }

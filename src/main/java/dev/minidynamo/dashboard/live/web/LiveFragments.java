@@ -1,16 +1,16 @@
 package dev.minidynamo.dashboard.live.web;
 
+import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleChoices;
-import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 import dev.minidynamo.dashboard.console.ReplicaAnswers;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
-import dev.minidynamo.dashboard.copies.ScenarioKeyNames;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.HealthView;
@@ -58,7 +58,7 @@ class LiveFragments {
 
     record LookupOffer(KeyCopiesTable.RingKey ringKey) {}
 
-    record Copies(KeyCopiesTable.Rows rows, boolean ofScenario) {}
+    record Copies(KeyCopiesTable.Rows rows, boolean ofScenario, boolean offersTraffic) {}
 
     record Stores(List<HintsAndDiskColumn> columns, RingGeometry ring, boolean readOnly) {}
 
@@ -101,9 +101,9 @@ class LiveFragments {
     }
 
     /** Makes the nodes report the key of a request; returns null if it has no valid key. */
-    @Nullable Key choose(ConsoleFields fields) {
+    @Nullable Key choose(ConsoleTarget target) {
         try {
-            Key key = fields.encodedKey().key();
+            Key key = target.encodedKey().key();
             poller.choose(key);
             return key;
         } catch (IllegalArgumentException noKey) {
@@ -153,20 +153,20 @@ class LiveFragments {
         return KeyCopiesTable.of(sample, rows, ofOtherRun ? null : chosen, moment.totalKeys());
     }
 
-    List<Fragment> at(Moment moment, ConsoleFields fields) {
-        return at(moment, fields, new LivePageQuery(null, null));
+    List<Fragment> at(Moment moment, ConsoleTarget target) {
+        return at(moment, target, new LivePageQuery(null, null));
     }
 
-    List<Fragment> at(Moment moment, ConsoleFields fields, LivePageQuery query) {
+    List<Fragment> at(Moment moment, ConsoleTarget target, LivePageQuery query) {
         ScenarioPanel panel = scenarios.panel(query.scenario());
         ScenarioStory story = panel == null ? null : panel.story();
-        Key chosen = choose(fields);
+        Key chosen = choose(target);
         ClusterView cluster = moment.cluster();
         RingGeometry ring = cluster.ring();
         boolean readOnly = settings.readOnly();
         KeyCopiesTable table = table(moment, chosen, story);
         KeyCopiesTable.RingKey ringKey = new KeyCopiesTable.RingKey(table.shown(), chosen != null);
-        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), fields.node(), fields.mode());
+        ConsoleChoices choices = ConsoleChoices.of(moment.snapshot(), target.node(), target.mode());
         List<NodeAddress> addresses =
                 cluster.heads().stream()
                         .map(NodeHead::id)
@@ -192,7 +192,8 @@ class LiveFragments {
                                 "copies",
                                 new Copies(
                                         story == null ? table.body() : table.body().withoutMore(),
-                                        story != null)),
+                                        story != null,
+                                        story == null && !readOnly && !moment.traffic().on())),
                         ScenarioPart.of(panel),
                         ScenarioPart.exchanges(story),
                         ScenarioPart.leftover(scenarios.leftoverNode()),

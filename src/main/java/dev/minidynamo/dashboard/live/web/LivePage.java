@@ -3,8 +3,8 @@ package dev.minidynamo.dashboard.live.web;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleChoices;
-import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.Moment;
@@ -33,11 +33,11 @@ class LivePage {
     }
 
     /** {@code form} is what the console shows. */
-    ModelAndView view(ConsoleFields fields, ConsoleForm form, LivePageQuery query) {
+    ModelAndView view(ConsoleTarget target, ConsoleForm form, LivePageQuery query) {
         Moment moment = hub.moment();
-        Key chosen = fragments.choose(fields);
-        return new ModelAndView("index", Fragment.variablesOf(fragments.at(moment, fields, query)))
-                .addAllObjects(Fragment.variablesOf(List.of(lookup.now(moment, fields))))
+        Key chosen = fragments.choose(target);
+        return new ModelAndView("index", Fragment.variablesOf(fragments.at(moment, target, query)))
+                .addAllObjects(Fragment.variablesOf(List.of(lookup.now(moment, target))))
                 .addObject("moment", moment)
                 .addObject("config", moment.snapshot().config())
                 .addObject("form", form)

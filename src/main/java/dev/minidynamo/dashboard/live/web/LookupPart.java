@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.KeyVersions;
@@ -48,36 +48,36 @@ class LookupPart {
     }
 
     @GetMapping("/lookup")
-    ModelAndView show(ConsoleFields fields) {
+    ModelAndView show(ConsoleTarget target) {
         try {
-            poller.choose(fields.encodedKey().key());
+            poller.choose(target.encodedKey().key());
             poller.look();
         } catch (IllegalArgumentException noKey) {
             // The fragment says what is wrong with the key.
         }
-        return now(hub.moment(), fields).view();
+        return now(hub.moment(), target).view();
     }
 
     /** Waits for the node, if one has to be asked. */
-    Fragment now(Moment moment, ConsoleFields fields) {
-        return at(moment, fields, sampled -> Optional.of(collect(sampled))).orElseThrow();
+    Fragment now(Moment moment, ConsoleTarget target) {
+        return at(moment, target, sampled -> Optional.of(collect(sampled))).orElseThrow();
     }
 
     /** Returns the versions for an open page, or nothing while the node is slow to answer. */
-    Optional<Fragment> recent(Moment moment, ConsoleFields fields) {
-        return at(moment, fields, collected::to);
+    Optional<Fragment> recent(Moment moment, ConsoleTarget target) {
+        return at(moment, target, collected::to);
     }
 
     private static Optional<Fragment> at(
             Moment moment,
-            ConsoleFields fields,
+            ConsoleTarget target,
             Function<KeyVersions, Optional<KeyVersions>> complete) {
         KeyVersions sampled;
         try {
-            if (fields.encodedKey().text().isEmpty()) {
+            if (target.encodedKey().text().isEmpty()) {
                 return Optional.of(fragment(moment, null, ""));
             }
-            sampled = KeyVersions.of(moment.snapshot(), fields.encodedKey().key());
+            sampled = KeyVersions.of(moment.snapshot(), target.encodedKey().key());
         } catch (IllegalArgumentException invalid) {
             return Optional.of(fragment(moment, null, String.valueOf(invalid.getMessage())));
         }

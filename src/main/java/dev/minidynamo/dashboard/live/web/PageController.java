@@ -2,13 +2,16 @@ package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.store.model.Key;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
@@ -54,39 +57,43 @@ class PageController {
     /** The parameters {@code key} and {@code value} of the URL are entered into the console. */
     @GetMapping("/")
     ModelAndView index(
-            ConsoleFields fields,
+            ConsoleTarget target,
+            @RequestParam(required = false) @Nullable String value,
             PlanPart.Query change,
             HintListPart.Query hintList,
             LivePageQuery query) {
         Stream<Key> keys =
                 Stream.concat(
-                        Stream.ofNullable(fragments.choose(fields)),
+                        Stream.ofNullable(fragments.choose(target)),
                         fragments.chooseKeysOf(query).stream());
         if (!keys.allMatch(poller.snapshot().copies()::covers)) {
             poller.look();
         }
-        return page.view(fields, fields.keyAndValue().request(poller.snapshot()), query)
+        return page.view(
+                        target,
+                        ConsoleFields.ofLink(target, value).request(poller.snapshot()),
+                        query)
                 .addAllObjects(plan.model(change))
                 .addAllObjects(Fragment.variablesOf(List.of(hints.now(hintList))))
-                .addObject("filledKey", fields.encodedKey().encoded());
+                .addObject("filledKey", target.encodedKey().encoded());
     }
 
     @GetMapping(path = "/events", params = "page=live")
-    SseEmitter stream(ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
-        return hub.connect(view(fields, hintList, query));
+    SseEmitter stream(ConsoleTarget target, HintListPart.Query hintList, LivePageQuery query) {
+        return hub.connect(view(target, hintList, query));
     }
 
     @GetMapping(path = "/events/state", params = "page=live")
     @ResponseBody
-    JsonNode poll(ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
-        return hub.state(view(fields, hintList, query));
+    JsonNode poll(ConsoleTarget target, HintListPart.Query hintList, LivePageQuery query) {
+        return hub.state(view(target, hintList, query));
     }
 
     private EventStreamHub.PageView view(
-            ConsoleFields fields, HintListPart.Query hintList, LivePageQuery query) {
+            ConsoleTarget target, HintListPart.Query hintList, LivePageQuery query) {
         return moment -> {
-            List<Fragment> all = new ArrayList<>(fragments.at(moment, fields, query));
-            lookup.recent(moment, fields).ifPresent(all::add);
+            List<Fragment> all = new ArrayList<>(fragments.at(moment, target, query));
+            lookup.recent(moment, target).ifPresent(all::add);
             hints.recent(hintList).ifPresent(all::add);
             fragments.lateAnswersAt(moment, query).ifPresent(all::add);
             return renderer.render(all);
@@ -94,15 +101,15 @@ class PageController {
     }
 
     @GetMapping("/parts/live")
-    ModelAndView table(ConsoleFields fields) {
+    ModelAndView table(ConsoleTarget target) {
         return new ModelAndView(
-                "parts/live", Fragment.variablesOf(fragments.at(hub.moment(), fields)));
+                "parts/live", Fragment.variablesOf(fragments.at(hub.moment(), target)));
     }
 
     @GetMapping("/parts/ring")
-    ModelAndView ring(ConsoleFields fields) {
+    ModelAndView ring(ConsoleTarget target) {
         return new ModelAndView(
-                "parts/ring :: ring", Fragment.variablesOf(fragments.at(hub.moment(), fields)));
+                "parts/ring :: ring", Fragment.variablesOf(fragments.at(hub.moment(), target)));
     }
 
     @GetMapping("/parts/figures")

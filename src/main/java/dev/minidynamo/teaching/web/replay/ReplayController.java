@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.replay.ReplayBuilder;
@@ -39,18 +39,18 @@ final class ReplayController {
     /**
      * Makes a replay and opens it in the player.
      *
-     * @param fields can have a key, as {@code key} and {@code keyEncoded}
+     * @param target can have a key, as {@code key} and {@code keyEncoded}
      * @param from the time at which the replay begins, in milliseconds since 1970
      * @param to the time at which it ends
      * @param at opens the replay at the last request before this time, and not at the latest fault
      */
     @GetMapping("/replay")
     RedirectView replay(
-            ConsoleFields fields,
+            ConsoleTarget target,
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
-        Key key = key(fields.encodedKey());
+        Key key = key(target.encodedKey());
         Replay replay = create(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);

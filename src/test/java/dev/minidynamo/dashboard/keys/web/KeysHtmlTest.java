@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 /** What the list of the page Keys says of a count. */
 class KeysHtmlTest extends AbstractDashboardTest {
 
-    private static final FolderLag WHOLE = new FolderLag(2_000, 2_000, false, 0, 0, false, false);
-    private static final FolderLag ONE = new FolderLag(1, 1, false, 0, 0, false, false);
+    private static final FolderLag WHOLE = FolderLag.notOld(2_000, 2_000);
+    private static final FolderLag ONE = FolderLag.notOld(1, 1);
 
     private final long anHourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
 
@@ -78,7 +78,7 @@ class KeysHtmlTest extends AbstractDashboardTest {
 
     @Test
     void aNodeThatIsBehindHasAShortBarAndSaysWhatItLacks() {
-        Document list = list("", folder(new FolderLag(20, 2_000, false, 0, 0, false, false)));
+        Document list = list("", folder(FolderLag.notOld(20, 2_000)));
 
         assertThat(list.select("#total").text()).isEqualTo("2,000 keys, 2.0 KiB");
         assertThat(list.select("#list-rows tr > *").eachText())
@@ -125,7 +125,9 @@ class KeysHtmlTest extends AbstractDashboardTest {
     })
     void theCellOfAKeySaysWhatItsNodeHas(
             int keys, int owned, boolean old, boolean pending, String text, boolean differs) {
-        FolderLag share = new FolderLag(keys, owned, old, 0, 0, false, pending);
+        FolderLag share =
+                old ? FolderLag.withOldCopies(keys, owned, 0) : FolderLag.notOld(keys, owned);
+        share = pending ? share.asPending() : share;
 
         var cell =
                 list("", row("k", Map.of("n2", share), Map.of()))

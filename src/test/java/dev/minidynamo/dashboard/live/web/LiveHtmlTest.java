@@ -10,7 +10,7 @@ import dev.minidynamo.dashboard.AbstractDashboardTest;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
-import dev.minidynamo.dashboard.console.ConsoleFields;
+import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
@@ -27,8 +27,6 @@ import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-
-import tools.jackson.databind.json.JsonMapper;
 
 import java.util.List;
 import java.util.Map;
@@ -52,8 +50,9 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
     private Document page(ClusterSnapshot sample, EventTimeline.Event... events) {
         Moment moment = moment(sample, events);
-        ConsoleFields none = JsonMapper.shared().readValue("{}", ConsoleFields.class);
-        String html = String.join("", renderer.render(fragments.at(moment, none)).values());
+
+        String html =
+                String.join("", renderer.render(fragments.at(moment, ConsoleTarget.NONE)).values());
         return Jsoup.parse(html, Parser.xmlParser()); // parts of tables stand outside of a table
     }
 
@@ -112,8 +111,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
                         .copy("lunch", "fish", 5_000, "n1")
                         .hint("lunch", "fish", 5_000, "n1", "n2")
                         .in(SampleSnapshots.healthy(3));
-        ConsoleFields lunch =
-                JsonMapper.shared().convertValue(Map.of("key", "lunch"), ConsoleFields.class);
+        ConsoleTarget lunch = new ConsoleTarget("lunch", null, null, null);
 
         Document lookup =
                 Jsoup.parse(
@@ -132,7 +130,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
     }
 
     @Test
-    void theKeysOfAScenarioLoseTheirRunUnlessTheyWouldLookTheSame() {
+    void theKeysOfAScenarioLoseTheirRunAndOnlyTheLastRunHasARow() {
         SampleCopies copies = new SampleCopies();
         for (String key :
                 List.of(
@@ -143,9 +141,11 @@ class LiveHtmlTest extends AbstractDashboardTest {
             copies.copy(key, "leek", MINUTE, "n1");
         }
 
-        assertThat(page(copies.in(SampleSnapshots.healthy(3))).select("#copies th").eachText())
-                .containsExactly(
-                        "tea", "cart/ann", "scenario:mydviyz1:soup", "scenario:mydviyz2:soup");
+        Document page = page(copies.in(SampleSnapshots.healthy(3)));
+
+        assertThat(page.select("#copies th").eachText()).containsExactly("tea", "cart/ann", "soup");
+        assertThat(page.select("#copies tr[data-key]").last().attr("data-key"))
+                .isEqualTo("scenario:mydviyz2:soup");
     }
 
     @Test
@@ -281,5 +281,26 @@ class LiveHtmlTest extends AbstractDashboardTest {
         assertThat(page.select("#last-events .text").eachText())
                 .containsExactly("<b>4", "<b>3", "<b>2");
         assertThat(page.select(".count bdi").eachText()).containsExactly("92", "3");
+    }
+
+    @Test
+    void anEmptyTableOffersTrafficUntilItIsOn() {
+        ClusterSnapshot empty = SampleSnapshots.healthy(3);
+        TrafficView off = new TrafficView(false, "", "0", "0", "ok", "");
+        Moment moment =
+                new Moment(empty, ClusterView.of(empty, Map.of()), off, List.of(), 0, true, NOW);
+
+        Document copies =
+                Jsoup.parse(
+                        renderer.render(fragments.at(moment, ConsoleTarget.NONE)).get("copies"),
+                        Parser.xmlParser());
+
+        assertThat(
+                        copies.select(
+                                        "form[method=post][action=control/traffic]"
+                                                + " [name=on][value=true]")
+                                .text())
+                .isEqualTo("Start Traffic");
+        assertThat(page(empty).select("#start-traffic")).isEmpty();
     }
 }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /** The temporary settings that a scenario sends to the nodes, and their reset. */
 @Tag("slow")
-class ScenarioOperationsTest {
+class RunningClusterTest {
 
     private static final String HINTS = "/admin/hints";
     private static final String ANTI_ENTROPY = "/admin/anti-entropy";
@@ -54,7 +54,7 @@ class ScenarioOperationsTest {
                     .toList();
 
     private ProcessSupervisor supervisor;
-    private ScenarioOperations cluster;
+    private RunningCluster cluster;
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -75,33 +75,12 @@ class ScenarioOperationsTest {
                 new EventStreamHub(
                         poller, timeline, new TrafficGenerator(poller, http, supervisor));
         ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
-        cluster =
-                new ScenarioOperations(
-                        poller,
-                        supervisor,
-                        http,
-                        control,
-                        new AddedNodeFile(folder),
-                        new DiscardingLog());
+        cluster = new RunningCluster(poller, supervisor, http, control, new AddedNodeFile(folder));
     }
 
     private ClusterConfig.Member member(String id, int index) {
         String address = "127.0.0.1:" + nodes.get(index).port();
         return new ClusterConfig.Member(new NodeId(id), address, "", null);
-    }
-
-    private static final class DiscardingLog implements ScenarioOperations.Log {
-        @Override
-        public void progress(long done, long total) {}
-
-        @Override
-        public void show(List<String> keys) {}
-
-        @Override
-        public void show(ScenarioExchange exchange) {}
-
-        @Override
-        public void evidence(String fact) {}
     }
 
     @AfterEach
@@ -130,7 +109,7 @@ class ScenarioOperationsTest {
     @Test
     void healingResetsTemporarySettingsAndDoesNotResendThem() throws Exception {
         cluster.setAntiEntropyEnabled(false);
-        cluster.heal();
+        cluster.heal(_ -> {});
         cluster.resendSettings();
         for (WireMockServer node : nodes) {
             assertThat(bodiesSentTo(node, ANTI_ENTROPY).getLast()).contains("\"seconds\":0");
@@ -162,6 +141,7 @@ class ScenarioOperationsTest {
 
     @Test
     void whereNoNodeCanBeAddedAScenarioSaysSo() {
+        assertThat(cluster.canAddNodes()).isFalse();
         assertThatExceptionOfType(ScenarioFailedException.class)
                 .isThrownBy(cluster::join)
                 .withMessageStartingWith("This dashboard cannot start nodes");
@@ -171,7 +151,7 @@ class ScenarioOperationsTest {
     void oneNodeThatRefusesASettingDoesNotStopTheHealingOfOthers() {
         nodes.getFirst().stubFor(post(HINTS).willReturn(serverError()));
         assertThatExceptionOfType(ScenarioFailedException.class)
-                .isThrownBy(cluster::heal)
+                .isThrownBy(() -> cluster.heal(_ -> {}))
                 .withMessage("n1 answered with status 500.");
         for (WireMockServer node : nodes) {
             node.verify(postRequestedFor(urlEqualTo(HINTS)));

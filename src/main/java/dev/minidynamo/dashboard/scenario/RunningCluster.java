@@ -1,0 +1,260 @@
+package dev.minidynamo.dashboard.scenario;
+
+import dev.minidynamo.api.AntiEntropyCommand;
+import dev.minidynamo.api.HintCommand;
+import dev.minidynamo.api.KeyReplicasReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The real nodes, as one run of a scenario uses them. Users can do the same with the page and curl.
+ */
+final class RunningCluster implements ScenarioCluster {
+
+    /** Long enough for a node to start on a slow machine. */
+    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
+
+    /** The time for which a request is repeated if a node does not accept it. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * The time after which nodes end the temporary settings of a scenario, even if the dashboard is
+     * gone.
+     */
+    private static final int SETTING_SECONDS = 600;
+
+    private final ClusterPoller poller;
+    private final ProcessSupervisor supervisor;
+    private final ScenarioClient client;
+    private final ControlService control;
+    private final AddedNodeFile addedNodeFile;
+
+    /** The temporary settings of this scenario: the JSON that every node gets, by path. */
+    private final Map<String, Record> settings = new LinkedHashMap<>();
+
+    private final List<LinkFaultRequest> cuts = new ArrayList<>();
+    private String addedNode = "";
+
+    RunningCluster(
+            ClusterPoller poller,
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            ControlService control,
+            AddedNodeFile addedNodeFile) {
+        this.poller = poller;
+        this.supervisor = supervisor;
+        this.client = new ScenarioClient(supervisor, http);
+        this.control = control;
+        this.addedNodeFile = addedNodeFile;
+    }
+
+    @Override
+    public Ring ring() {
+        return poller.ring();
+    }
+
+    @Override
+    public NodeProcessControl node(String id) {
+        return supervisor.node(new NodeId(id));
+    }
+
+    @Override
+    public void act(String id, NodeProcessControl.Action action) {
+        supervisor.act(new NodeId(id), action);
+    }
+
+    @Override
+    public Duration timeout() {
+        return WAIT_TIMEOUT;
+    }
+
+    @Override
+    public Map<String, NodeReport> reports() {
+        return client.reports();
+    }
+
+    @Override
+    public Read read(String coordinator, String key) {
+        return client.read(coordinator, key);
+    }
+
+    @Override
+    public Read readStrictly(String coordinator, String key) {
+        return client.readStrictly(coordinator, key);
+    }
+
+    @Override
+    public Write write(
+            String coordinator, String key, @Nullable String value, String context, int w) {
+        return client.write(coordinator, key, value, context, w);
+    }
+
+    @Override
+    public Write writeStrictly(
+            String coordinator, String key, String value, @Nullable ConditionHeader condition) {
+        return client.writeStrictly(coordinator, key, value, condition);
+    }
+
+    @Override
+    public List<KeyReplicasReport.Replica> inspect(String coordinator, String key) {
+        return client.inspect(coordinator, key);
+    }
+
+    @Override
+    public boolean needsHealing() {
+        poller.look();
+        return poller.snapshot().faults() > 0 || nodes().contains(addedNode);
+    }
+
+    @Override
+    public boolean canAddNodes() {
+        try {
+            String _ = control.nextName();
+            return true;
+        } catch (ControlException runByAgents) {
+            return false;
+        }
+    }
+
+    @Override
+    public void endSettings() throws InterruptedException {
+        settings.clear();
+        retry(control::endTemporarySettings);
+    }
+
+    @Override
+    public void renewFaults() throws InterruptedException {
+        resendSettings();
+        cuts.forEach(control::renewLinkFault);
+    }
+
+    @Override
+    public void begin(Consumer<String> evidence) throws InterruptedException {
+        heal(evidence);
+        setHintDeliveryEnabled(true);
+    }
+
+    /** Ends the settings twice, because nodes that are down do not receive the first request. */
+    @Override
+    public void heal(Consumer<String> evidence) throws InterruptedException {
+        settings.clear();
+        List<String> _ = control.endFaults();
+        await("every node to be up", () -> areUp(nodes()));
+        retry(control::endFaults);
+        evidence.accept("all " + nodes().size() + " nodes are up, and no fault is left");
+        if (nodes().contains(addedNode)) {
+            await(addedNode + " to be told to leave", () -> leave(addedNode));
+            await(addedNode + " to leave", () -> !nodes().contains(addedNode));
+            evidence.accept(addedNode + " has left, and the other nodes have taken over its keys");
+        }
+        if (!addedNode.isEmpty()) {
+            addedNodeFile.forget();
+        }
+    }
+
+    /**
+     * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if
+     * there are still failures after {@link #RETRY_TIMEOUT}.
+     */
+    private static void retry(Supplier<List<String>> attempt) throws InterruptedException {
+        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+        for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
+            if (System.nanoTime() > deadline) {
+                throw new ScenarioFailedException(String.join(" ", failures));
+            }
+            Thread.sleep(100);
+        }
+    }
+
+    @Override
+    public void setAntiEntropyEnabled(boolean enabled) throws InterruptedException {
+        applySetting(ControlService.ANTI_ENTROPY, new AntiEntropyCommand(enabled, SETTING_SECONDS));
+    }
+
+    @Override
+    public void setHintDeliveryEnabled(boolean enabled) throws InterruptedException {
+        applySetting(ControlService.HINTS, new HintCommand(!enabled, SETTING_SECONDS));
+    }
+
+    private void applySetting(String path, Record command) throws InterruptedException {
+        settings.put(path, command);
+        resendSettings();
+    }
+
+    @Override
+    public void resendSettings() throws InterruptedException {
+        for (Map.Entry<String, Record> setting : settings.entrySet()) {
+            retry(() -> control.sendToRunningNodes("POST", setting.getKey(), setting.getValue()));
+        }
+    }
+
+    @Override
+    public void dropHints(String target) throws InterruptedException {
+        retry(() ->
+                control.sendToRunningNodes(
+                        "DELETE", ControlService.HINTS + "?target=" + target, null));
+    }
+
+    @Override
+    public String join() {
+        return changeRing(() -> {
+            addedNode = control.nextName();
+            addedNodeFile.remember(addedNode);
+            control.add(addedNode);
+            return addedNode;
+        });
+    }
+
+    @Override
+    public boolean leave(String node) {
+        return !changeRing(() -> control.remove(node, false)).isEmpty();
+    }
+
+    private static String changeRing(Supplier<String> change) {
+        try {
+            return change.get();
+        } catch (ControlException e) {
+            if (e.status() != HttpStatus.CONFLICT) {
+                throw e; // the node is unknown, so await() must not try again
+            }
+            throw new ScenarioFailedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void cutOff(String node) {
+        for (String other : nodes()) {
+            if (!other.equals(node)) {
+                LinkFaultRequest cut = LinkFaultRequest.cut(node, other);
+                control.injectLinkFault(cut);
+                cuts.add(cut);
+            }
+        }
+    }
+
+    @Override
+    public void clearLinkFaults() throws InterruptedException {
+        cuts.clear();
+        retry(control::clearLinkFaults);
+    }
+}

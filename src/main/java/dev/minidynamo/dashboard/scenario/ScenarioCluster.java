@@ -1,0 +1,212 @@
+package dev.minidynamo.dashboard.scenario;
+
+import dev.minidynamo.api.KeyReplicasReport;
+import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.RequestOutcome;
+import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The cluster on which a scenario runs. A method throws {@link ScenarioFailedException} if the
+ * nodes do not do what it asks.
+ */
+interface ScenarioCluster {
+
+    /**
+     * The result of a write; the status is 0 if there was no answer.
+     *
+     * @param outcome the word of a {@link RequestOutcome}, or an empty text
+     * @param why the node's own sentence about a failure, or an empty text
+     */
+    record Write(
+            int status, String version, String outcome, String counts, long micros, String why) {
+
+        /** Says what has become of this write of a key. */
+        String describe(String key) {
+            return "The write of %s got %s. %s"
+                    .formatted(key, status == 0 ? "no response" : status, why)
+                    .strip();
+        }
+
+        boolean acknowledged() {
+            return status >= 200 && status < 300;
+        }
+
+        boolean rejected() {
+            return outcome.equals(RequestOutcome.REJECTED.word());
+        }
+    }
+
+    /** The sorted values that a read found, and the context for a write that replaces them. */
+    record Read(List<String> values, String context, String version) {}
+
+    // ---- the nodes
+
+    Ring ring();
+
+    NodeProcessControl node(String id);
+
+    void act(String id, Action action);
+
+    /** Returns the reports of the nodes that answer. */
+    Map<String, NodeReport> reports();
+
+    boolean canAddNodes();
+
+    /** Adds a node, which {@link #heal} removes again, and returns its name. */
+    String join();
+
+    /** Makes a node leave the ring. Its process ends when it has handed over its data. */
+    boolean leave(String node);
+
+    // ---- requests
+
+    /** Reads all values of a key with the default quorum. */
+    Read read(String coordinator, String key);
+
+    Read readStrictly(String coordinator, String key);
+
+    /**
+     * Writes a value, or deletes the key if {@code value} is null.
+     *
+     * @param context the context of an earlier read whose values the write replaces, or ""
+     * @param w the number of replicas that must acknowledge the write, or 0 for the default
+     */
+    Write write(String coordinator, String key, @Nullable String value, String context, int w);
+
+    Write writeStrictly(
+            String coordinator, String key, String value, @Nullable ConditionHeader condition);
+
+    /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
+    List<KeyReplicasReport.Replica> inspect(String coordinator, String key);
+
+    // ---- faults and temporary settings
+
+    /**
+     * Cuts all links of a node. This also works while the node is not running, because the nodes at
+     * the other ends block the messages.
+     */
+    void cutOff(String node);
+
+    void clearLinkFaults() throws InterruptedException;
+
+    void dropHints(String target) throws InterruptedException;
+
+    /** Enables or disables anti-entropy on all nodes, for the time of the scenario. */
+    void setAntiEntropyEnabled(boolean enabled) throws InterruptedException;
+
+    /** Enables or disables the delivery of hints on all nodes, for the time of the scenario. */
+    void setHintDeliveryEnabled(boolean enabled) throws InterruptedException;
+
+    /** Sends the temporary settings again, for nodes that have been started in the meantime. */
+    void resendSettings() throws InterruptedException;
+
+    /** Renews the settings and the cut links, which would otherwise expire during a long talk. */
+    void renewFaults() throws InterruptedException;
+
+    /** Ends the temporary settings of the scenario, and leaves nodes and links as they are. */
+    void endSettings() throws InterruptedException;
+
+    /** Whether {@link #heal} would change something that the page shows. */
+    boolean needsHealing();
+
+    /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
+    void begin(Consumer<String> evidence) throws InterruptedException;
+
+    /** Ends all faults and the temporary settings, and removes the node that the scenario added. */
+    void heal(Consumer<String> evidence) throws InterruptedException;
+
+    /** Returns the maximum time to wait for a condition. */
+    Duration timeout();
+
+    // ---- what follows from the methods above
+
+    default ClusterConfig config() {
+        return ring().members().config();
+    }
+
+    default List<String> nodes() {
+        return ring().nodes().stream().map(NodeId::value).toList();
+    }
+
+    /** Reads the value of a key with the default quorum; returns null if there is none. */
+    default @Nullable String get(String coordinator, String key) {
+        List<String> values = read(coordinator, key).values();
+        return values.isEmpty() ? null : values.getFirst();
+    }
+
+    /** Writes a value, or deletes the key if {@code value} is null. */
+    default Write write(String coordinator, String key, @Nullable String value) {
+        return write(coordinator, key, value, "", 0);
+    }
+
+    default NodeReport report(String node) {
+        NodeReport report = reports().get(node);
+        if (report == null) {
+            throw new ScenarioFailedException(node + " does not answer.");
+        }
+        return report;
+    }
+
+    default long hintsFor(String target) {
+        return reports().values().stream().mapToLong(report -> report.hintsFor(target)).sum();
+    }
+
+    /** Returns the node that keeps the most hints for {@code target}. */
+    default String keeperOfHints(String target) {
+        return reports().entrySet().stream()
+                .max(Comparator.comparingLong(node -> node.getValue().hintsFor(target)))
+                .orElseThrow(() -> new ScenarioFailedException("No node answers."))
+                .getKey();
+    }
+
+    default boolean areUp(List<String> nodes) {
+        return nodes.stream().allMatch(node -> node(node).view().state() == ProcessState.UP);
+    }
+
+    /**
+     * Waits for a condition, which {@code what} describes. Returns the time that it took, in
+     * milliseconds. Fails if the time exceeds {@link #timeout}.
+     */
+    default long await(String what, BooleanSupplier condition) throws InterruptedException {
+        long start = System.nanoTime();
+        for (String reason = whyNot(condition); reason != null; reason = whyNot(condition)) {
+            if (System.nanoTime() - start > timeout().toNanos()) {
+                String time = DisplayFormat.duration(timeout().toMillis());
+                throw new ScenarioFailedException(
+                        "After " + time + ", still waiting for " + what + "." + reason);
+            }
+            Thread.sleep(50);
+        }
+        return (System.nanoTime() - start) / Clock.NANOS_PER_MILLI;
+    }
+
+    /**
+     * Returns null if the condition holds, or else the reason, which can be an empty text. A
+     * request that fails means only that the condition does not hold yet, because the node may
+     * answer later.
+     */
+    private static @Nullable String whyNot(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean() ? null : "";
+        } catch (ScenarioFailedException e) {
+            return " " + e.getMessage();
+        }
+    }
+}
