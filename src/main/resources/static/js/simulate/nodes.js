@@ -4,7 +4,7 @@ import { CENTRE, chip, choosable, draw, shortened } from "./svg.js";
 
 const LINE = 14; // characters of a value in a node
 
-export function drawNode(film, node, event, key, owners) {
+export function drawNode(film, node, event, key, owners, numbered) {
   const state = film.states[film.events[event].states[node]];
   const { x, y, r, tagsBeside } = placeOf(film, node);
   const order = owners.indexOf(node);
@@ -13,7 +13,8 @@ export function drawNode(film, node, event, key, owners) {
   const label = `${film.nodes[node]}, ${state.condition}${held < 0 ? "" : `, holds ${film.versions[held].value}`}`;
   const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], [label, ...hidden.map(tagOf)].join(", ")) });
   group.append(draw("circle", { r, class: "body" }), draw("text", { class: "name", dy: -r * 0.27 }, film.nodes[node]));
-  if (held >= 0) group.append(copy(film, held, newest(film, event, key), r));
+  // In a race, no copy is marked as old, because that would answer the lesson's question.
+  if (held >= 0) group.append(numbered ? numberedCopy(film.versions[held], r) : copy(film, held, showsRace(film) ? 0 : newest(film, event, key), r));
   const word = wordOf(state);
   if (word) group.append(draw("text", { class: "word", dy: r * 0.72 }, word));
   if (order >= 0) group.append(draw("g", { class: "order", transform: `translate(${x > CENTRE + 1 ? r + 8 : -r - 8} 0)` }, draw("circle", { r: 17 }), draw("text", { dy: 8 }, order + 1)));
@@ -53,8 +54,15 @@ function copy(film, held, rank, r) {
   return draw("g", {}, ...lines.map((line, i) => moved(chip(shortened(line, LINE), 15, attributes), 0, r * 0.03 + 22 * i)));
 }
 
+export const versionName = ({ rank }) => `v${rank}`;
+
+function numberedCopy(version, r) {
+  const text = `${shortened(version.value, 8)} ${versionName(version)}`;
+  return moved(chip(text, Math.min(25, 185 / text.length), { class: "copy" }), 0, r * 0.2);
+}
+
 // The key's ballot and, until it is cleared, its proposal.
-function hiddenCells(film, state, key) {
+export function hiddenCells(film, state, key) {
   const held = film.keys.map(({ clientKey }, i) => clientKey === key && film.versions[state.copies[i]]);
   return held.filter((version) => version && !version.deleted);
 }

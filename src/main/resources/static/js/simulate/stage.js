@@ -2,7 +2,7 @@
 import { Messages } from "./messages.js";
 import { drawNode } from "./nodes.js";
 import { RACE_SIZE, placeOf, placeOfClient, showsRace } from "./places.js";
-import { drawRace, startOfRace } from "./race.js";
+import { drawRace, hasBallots, startOfRace } from "./race.js";
 import { drawRing } from "./ring.js";
 import { draw, shortened } from "./svg.js";
 import { drawTrees } from "./trees.js";
@@ -49,7 +49,7 @@ export class Stage {
     const focused = this.picture.contains(document.activeElement) && document.activeElement.dataset.act;
     this.layers.back.replaceChildren(race ? drawRace(film, event, race, key) : drawRing(film, ring, key, marks), ...ways(film), ...cuts(film, event));
     this.layers.client.replaceChildren(...clients(film, event, race ? startOfRace(film, race) : -1)); // above the messages, which would hide its answer
-    this.layers.nodes.replaceChildren(...film.nodes.map((_, node) => drawNode(film, node, event, key, owners)));
+    this.layers.nodes.replaceChildren(...film.nodes.map((_, node) => drawNode(film, node, event, key, owners, race && hasBallots(film, race, key))));
     if (typeof focused === "string") this.picture.querySelector(`[data-act="${focused}"]`)?.focus();
     this.messages.begin(film, event);
   }

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.MessageLabel;
 
 /**
  * A lesson that shows why neither quorums nor a check on each node can prevent a double booking,
@@ -24,13 +25,19 @@ final class LastSeatLesson {
     private static final long REJOIN_MILLIS = 1_500;
 
     /**
-     * By then, each unanswered write has become a hint. The lesson drops these, to keep its picture
-     * simple.
+     * By then, each unanswered write has become a hint. The lesson drops these without showing
+     * them, to keep its picture simple.
      */
     private static final long HINT_MILLIS = 2_100;
 
+    /** Lets the nodes finish what they are storing, so that a step ends with a still picture. */
+    private static final long SYNC_MILLIS = 20;
+
+    /** Longer than Bob's node waits for another writer, and shorter than Ann's timeout. */
+    private static final long SLOW_BALLOT_MILLIS = 900;
+
     private static final String WITH_CONDITION =
-            "With a condition (If-Match): only if still unchanged";
+            "With a condition (If-Match): only if the version is the same";
 
     private LastSeatLesson() {}
 
@@ -53,8 +60,13 @@ final class LastSeatLesson {
         bookOnDifferentNodes(script);
         if (script.mustMeet()) {
             bookWithConditions(script);
-            killAnnsNode(script);
-            takeOver(script);
+            int lastBallot = 1;
+            if (!script.conditionsNeedAllOwners()) {
+                delayAnnsBallot(script);
+                lastBallot = 3;
+            }
+            killAnnsNode(script, lastBallot + 1);
+            takeOver(script, lastBallot + 2);
         } else {
             refuseConditions(script);
         }
@@ -94,6 +106,7 @@ final class LastSeatLesson {
                         + " own copy is free? Every such check would pass here, yet the copies"
                         + " differ.");
         beginRace(script, "If each node checked its own copy");
+        script.recorder.showHints(false);
         script.deliverHints(false);
         script.cut(BOB, true);
         script.as("Ann").put(ANN, "Ann");
@@ -102,7 +115,6 @@ final class LastSeatLesson {
         script.dropHints(ANN);
         script.dropHints(BOB);
         script.dropHints(THIRD);
-        script.await(() -> !script.hasHints());
 
         script.step(
                 "Bob's name reached only one node, but it is newer, so read repair spreads it over"
@@ -120,6 +132,7 @@ final class LastSeatLesson {
         script.as("Bob").get(BOB);
         script.await(() -> script.holdAll("Bob"));
         script.settle();
+        script.recorder.showHints(true);
     }
 
     private static void refuseConditions(LessonScript script) {
@@ -150,15 +163,51 @@ final class LastSeatLesson {
         script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, ANN));
 
         script.step(
-                "Ballot 1 is still the highest, so its proposal is chosen, and only now does the"
-                    + " seat change. Ann succeeds. Bob's condition is false, and he gets the status"
-                    + " 412.");
+                "Ballot 1 is still the highest, so its proposal is chosen, and the seat gets a new"
+                    + " version. Ann succeeds. Bob's condition names the old one, so he gets the"
+                    + " status 412.");
         script.settle();
     }
 
-    private static void killAnnsNode(LessonScript script) {
+    private static void delayAnnsBallot(LessonScript script) {
         script.step(
-                "They start again. {1} proposes Ann in ballot 2, and is killed. Ann gets no answer."
+                "They start again. {1} opens ballot 2 for Ann, but its two messages are slow. So"
+                    + " far, only {1} itself has accepted this ballot.");
+        beginRace(script, "With a condition, and two slow messages");
+        script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
+        script.await(() -> script.sends(ANN, "ballot?")); // its next messages store the ballot
+        script.slow(ANN, BOB, SLOW_BALLOT_MILLIS);
+        script.slow(ANN, THIRD, SLOW_BALLOT_MILLIS);
+        script.await(() -> script.sends(ANN, "ballot"));
+        script.slow(ANN, BOB, 0);
+        script.slow(ANN, THIRD, 0);
+        script.run(SYNC_MILLIS);
+
+        script.step(
+                "{2} does not wait for ever. It opens the higher ballot 3 for Bob, and the nodes"
+                    + " accept it. Bob's name is chosen, while ballot 2 is still on its way.");
+        script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
+        script.await(() -> script.holdAll("Bob"));
+        script.run(SYNC_MILLIS);
+
+        script.step(
+                "Ballot 2 arrives, and is refused, because the nodes have accepted the higher"
+                    + " ballot 3. This is what ballots are for: a late attempt cannot replace Bob's"
+                    + " booking.");
+        String refused = MessageLabel.BALLOT_REFUSED.label();
+        script.await(() -> script.sends(BOB, refused) && script.sends(THIRD, refused));
+
+        script.step(
+                "Its ballot was refused, so {1} must begin again with a read. The seat no longer"
+                    + " has the version that Ann's condition names, so she gets 412.");
+        script.settle();
+    }
+
+    private static void killAnnsNode(LessonScript script, int ballot) {
+        script.step(
+                "They start again. {1} proposes Ann in ballot "
+                        + ballot
+                        + ", and is killed. Ann gets no answer."
                         + " If a ballot were a lock, the seat would stay locked by a dead node.");
         beginRace(script, "With a condition, and a node that dies");
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
@@ -167,18 +216,22 @@ final class LastSeatLesson {
         script.settle();
     }
 
-    private static void takeOver(LessonScript script) {
+    private static void takeOver(LessonScript script, int ballot) {
         if (script.conditionsNeedAllOwners()) {
             script.step(
                     "These quorums need every node, so Bob is refused until {1} is back. Then {2}"
-                        + " takes over with ballot 3. It finds Ann's proposal, which may be chosen,"
-                        + " and keeps it.");
+                            + " takes over with ballot "
+                            + ballot
+                            + ". It finds Ann's proposal, which may be chosen,"
+                            + " and keeps it.");
             script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
             script.settle();
             restartAnnsNode(script);
         } else {
             script.step(
-                    "{2} takes over with ballot 3. That is safe: any {w} of {n} nodes include one"
+                    "{2} takes over with ballot "
+                            + ballot
+                            + ". That is safe: any {w} of {n} nodes include one"
                             + " with Ann's proposal. It may have been chosen already, so {2} must"
                             + " propose Ann again.");
         }

@@ -422,6 +422,13 @@ public class LessonCluster {
                 >= cluster.spec.w();
     }
 
+    /** Whether a message with this label is on its way from the node at this position. */
+    boolean sends(int place, String label) {
+        return recorder.messagesUnderWay().stream()
+                .anyMatch(message ->
+                        message.from() == node(place).index && message.label().equals(label));
+    }
+
     boolean hasHints() {
         return cluster.nodes.stream()
                 .anyMatch(node -> !recorder.stateOf(node.index).hints().isEmpty());

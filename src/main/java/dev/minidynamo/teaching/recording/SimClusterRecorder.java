@@ -71,6 +71,7 @@ public class SimClusterRecorder implements SimClusterListener {
     private int clientsWaiting;
     private boolean moved;
     private int samples;
+    private boolean showsHints = true;
 
     public SimClusterRecorder(
             SimCluster cluster, List<Key> clientKeys, Set<LessonMessageTopic> topics) {
@@ -181,6 +182,11 @@ public class SimClusterRecorder implements SimClusterListener {
         sentences.add(sentence);
     }
 
+    /** Leaves the hints of all nodes out of the following events, or shows them again. */
+    public void showHints(boolean shown) {
+        showsHints = shown;
+    }
+
     // ---- events
 
     /** Returns the number of the event at the current instant, even if it is not recorded yet. */
@@ -195,6 +201,11 @@ public class SimClusterRecorder implements SimClusterListener {
     /** Whether no recorded message is in transit and no client waits for an answer. */
     public boolean isQuiet() {
         return underWay.isEmpty() && clientsWaiting == 0;
+    }
+
+    /** Returns the messages that have been sent and have not arrived yet. */
+    public List<Recording.Message> messagesUnderWay() {
+        return underWay.keySet().stream().map(messages::get).toList();
     }
 
     public RecordedNodeState stateOf(int node) {
@@ -286,7 +297,7 @@ public class SimClusterRecorder implements SimClusterListener {
         }
         List<RecordedNodeState> seen = new ArrayList<>();
         for (SimNodeStateReader reader : stateReaders) {
-            seen.add(reader.read(clientsWaiting > 0));
+            seen.add(reader.read(clientsWaiting > 0, showsHints));
         }
         int ring = rings.computeIfAbsent(cluster.newestRing(), _ -> rings.size());
         boolean sameRing = !events.isEmpty() && events.getLast().ring() == ring;

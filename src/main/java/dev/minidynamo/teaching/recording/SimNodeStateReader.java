@@ -57,7 +57,7 @@ public final class SimNodeStateReader {
      * @param awaited whether a client waits for an answer; only then does the state say that the
      *     disk is syncing
      */
-    public RecordedNodeState read(boolean awaited) {
+    public RecordedNodeState read(boolean awaited, boolean withHints) {
         Node running = node.opened();
         if (running == null) {
             boolean absent = node.last() == null || !cluster.isOn(cluster.newestRing(), node);
@@ -67,7 +67,7 @@ public final class SimNodeStateReader {
                     new RecordedNodeState(
                             condition(),
                             copies(running),
-                            hints(running),
+                            withHints ? hints(running) : List.of(),
                             disk(awaited),
                             clockMillis(),
                             cutOff(),

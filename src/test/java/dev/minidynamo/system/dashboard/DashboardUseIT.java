@@ -181,6 +181,24 @@ class DashboardUseIT extends DashboardFixture {
         page.locator("#save").click();
         seen(page.locator("#key .message")).hasText("Saved.");
         assertThat(cluster.get("n3", "exact-counter")).isEqualTo("7");
+        seen(page.locator("#if-unchanged")).isChecked();
+    }
+
+    @Test
+    void aSaveSaysThatTheOpenValueHasExpired() {
+        Page page = chromium.open(cluster.dashboardUrl() + "/keys");
+        cluster.put("n1", "brief?ttl=4", "tea");
+        page.navigate(cluster.dashboardUrl() + "/keys?key=brief");
+        seen(page.locator("#key-value")).hasValue("tea");
+        page.locator("#key-value").fill("coffee");
+        page.waitForCondition(() ->
+                cluster.send("GET", cluster.url("n1") + "/kv/brief", null).statusCode() == 404);
+
+        page.locator("#save").click();
+
+        seen(page.locator("#key .message"))
+                .hasText("The value has expired since you opened it. Nothing was changed.");
+        seen(page.locator("#key")).not().containsText("had no value");
     }
 
     @Test

@@ -175,6 +175,9 @@ class LessonsIT {
         seen(page.locator("#key option")).hasCount(1);
         seen(page.locator(".lane[data-client=Bob]")).containsText("waits");
         seen(page.locator(".band, .order")).hasCount(0);
+        seen(page.locator(".lane[data-client=Bob]")).containsText("write “Bob” if v7");
+        seen(page.locator(".chip-copy").getByText("free v7")).hasCount(3);
+        seen(page.locator(".tally")).containsText("have the proposal of ballot 1");
 
         page.keyboard().press("ArrowRight");
 
@@ -182,9 +185,14 @@ class LessonsIT {
         seen(page.locator(".lane[data-client=Bob]")).containsText("412");
         seen(page.locator(".client[data-client=Ann] .heard")).hasText("done");
         seen(page.locator(".client[data-client=Bob] .heard")).hasText("412");
-        seen(page.locator(".tally")).containsText("3 of 3 nodes have accepted ballot 1");
+        seen(page.locator(".tally")).containsText("3 of 3 nodes have the name that ballot 1 chose");
         seen(tags).hasCount(3);
         seen(tags.getByText("ballot 1 by")).hasCount(3);
+
+        for (int step = 0; step < 3; step++) {
+            page.keyboard().press("ArrowRight");
+        }
+        seen(page.locator(".tally")).hasText("2 of 3 nodes have refused ballot 2");
     }
 
     @Test

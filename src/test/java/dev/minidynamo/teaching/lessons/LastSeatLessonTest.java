@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 
@@ -55,17 +56,29 @@ class LastSeatLessonTest {
         assertThat(held(6, 1)).containsOnly("1: ballot by " + annsNode);
         assertThat(held(6, 2)).containsOnly("cleared proposal");
 
-        assertStep(7, "Ann gets no answer", FREED_AND_READ + ", Ann: silence", "free");
-        assertThat(held(7, 1)).containsOnly("2: ballot by " + annsNode);
-        assertThat(held(7, 2)).filteredOn("proposal: Ann"::equals).hasSizeGreaterThanOrEqualTo(w);
-        assertStep(8, bobsNode + " takes over with ballot 3", w == 2 ? "" : "Bob: no", "free");
-        assertThat(held(8, 1))
-                .filteredOn(("3: ballot by " + bobsNode)::equals)
+        int kill = w == 2 ? 11 : 7;
+        int ballot = w == 2 ? 4 : 2;
+        if (w == 2) {
+            assertThatTheLowerBallotLoses(annsNode, bobsNode);
+        }
+
+        assertStep(kill, "Ann gets no answer", FREED_AND_READ + ", Ann: silence", "free");
+        assertThat(held(kill, 1)).containsOnly(ballot + ": ballot by " + annsNode);
+        assertThat(held(kill, 2))
+                .filteredOn("proposal: Ann"::equals)
                 .hasSizeGreaterThanOrEqualTo(w);
-        assertThat(held(8, 2))
-                .contains("proposal: " + recording.steps().get(8).solution())
+        assertStep(
+                kill + 1,
+                bobsNode + " takes over with ballot " + (ballot + 1),
+                w == 2 ? "" : "Bob: no",
+                "free");
+        assertThat(held(kill + 1, 1))
+                .filteredOn(((ballot + 1) + ": ballot by " + bobsNode)::equals)
+                .hasSizeGreaterThanOrEqualTo(w);
+        assertThat(held(kill + 1, 2))
+                .contains("proposal: " + recording.steps().get(kill + 1).solution())
                 .doesNotContain("proposal: Bob");
-        assertStep(9, "reads her own name", "Bob: 412, Ann ?: Ann", "Ann");
+        assertStep(kill + 2, "reads her own name", "Bob: 412, Ann ?: Ann", "Ann");
         assertThat(recording.told().contradictions()).isEmpty();
         assertThat(recording.messages())
                 .extracting(Recording.Message::label)
@@ -103,6 +116,27 @@ class LastSeatLessonTest {
         }
     }
 
+    private void assertThatTheLowerBallotLoses(String annsNode, String bobsNode) {
+        assertStep(7, "opens ballot 2", FREED_AND_READ, "free");
+        assertThat(held(7, 1))
+                .containsExactlyInAnyOrder(
+                        "2: ballot by " + annsNode,
+                        "1: ballot by " + annsNode,
+                        "1: ballot by " + annsNode);
+
+        assertStep(8, "the higher ballot 3", "Bob: done", "Bob");
+        assertThat(held(8, 1)).containsOnly("3: ballot by " + bobsNode);
+
+        assertStep(9, "Ballot 2 arrives, and is refused", "", "Bob");
+        assertThat(sentences(9))
+                .filteredOn(
+                        text -> text.endsWith(annsNode + ": " + MessageLabel.BALLOT_REFUSED.text()))
+                .hasSize(2);
+
+        assertStep(10, "she gets 412", "Ann: 412", "Bob");
+        assertThat(held(10, 1)).containsOnly("3: ballot by " + bobsNode);
+    }
+
     private void recordDoubleBookings(int r, int w) {
         recording = LessonCatalogTest.lesson("last-seat", Map.of("r", r, "w", w));
         assertStep(0, "Both see that it is free", FREED_AND_READ, "free");
@@ -119,6 +153,10 @@ class LastSeatLessonTest {
                 .filteredOn(text -> text.matches("n. holds seat = (Ann|Bob).*"))
                 .hasSize(3);
         assertStep(3, "read repair spreads it", "Bob ?: Bob", recording.steps().get(3).solution());
+        for (int step : List.of(2, 3, 4)) {
+            assertThat(sentences(step))
+                    .noneMatch(text -> text.contains("hint") || text.contains("you missed"));
+        }
         assertThat(sentences(3)).anyMatch(text -> text.endsWith("yours is old: seat = Bob"));
     }
 
