@@ -34,9 +34,14 @@ class MutantTest {
     /** Within how many seeds a mutant must be caught. */
     private static final int SEEDS = 500;
 
-    /** A search takes these kinds in turn. Carts have mutants of their own. */
+    /**
+     * A search takes these kinds in turn. Carts have mutants of their own, and plans with addresses
+     * take none.
+     */
     private static final List<SeedKind> KINDS =
-            Stream.of(SeedKind.values()).filter(kind -> !kind.usesCarts()).toList();
+            Stream.of(SeedKind.values())
+                    .filter(kind -> !kind.usesCarts() && kind != SeedKind.ADDRESSES)
+                    .toList();
 
     static List<MutantCatalog.Mutant> mutants() {
         return MutantCatalog.all();

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.simulation.SiblingSimulationTest;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.store.membership.AddressPlan;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.BulkPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.ConditionPlanGenerator;
@@ -29,7 +30,8 @@ public enum SeedKind {
     CARTS(0),
     EARLY_CARTS(EarlyRemovalPlanGenerator.FIRST_SEED),
     TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),
-    OPERATOR_CARTS(OperatorPlanGenerator.FIRST_SEED);
+    OPERATOR_CARTS(OperatorPlanGenerator.FIRST_SEED),
+    ADDRESSES(0);
 
     /** The number of seeds of each kind. */
     public static final long RANGE = 1_000_000_000;
@@ -57,8 +59,13 @@ public enum SeedKind {
                 || this == OPERATOR_CARTS;
     }
 
-    /** Runs a seed; returns the broken promise, or null. */
+    /**
+     * Runs a seed; returns the broken promise, or null. Plans with addresses build their own nodes.
+     */
     public InvariantViolation run(long seed, SimNodeFactory nodes) {
+        if (this == ADDRESSES) {
+            return AddressPlan.run(seed);
+        }
         return usesCarts()
                 ? SiblingSimulation.run(SiblingSimulationTest.scenario(seed), nodes, false)
                         .violation()
@@ -67,6 +74,10 @@ public enum SeedKind {
 
     /** Returns the command that runs one seed and prints everything that happens. */
     public String replayCommand(long seed) {
+        if (this == ADDRESSES) {
+            return "./mvnw test -Dtest=AddressPlanTest \"-Ddynamo.addresses.seed=%d\""
+                    .formatted(seed);
+        }
         return usesCarts()
                 ? "./mvnw test -Dtest=SiblingSimulationTest \"-Ddynamo.siblings.seed=%d\""
                         .formatted(seed)
