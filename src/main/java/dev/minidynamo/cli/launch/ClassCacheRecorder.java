@@ -148,8 +148,10 @@ public final class ClassCacheRecorder {
                                 StandardOpenOption.WRITE);
                 FileLock _ = lock.lock()) {
             JvmClassCache.deleteObsolete(jar);
-            if (JvmClassCache.withAtLeast(jar, content).anyMatch(JvmClassCache::isUsable)) {
-                return false;
+            for (JvmClassCache existing : JvmClassCache.withAtLeast(jar, content)) {
+                if (existing.isUsable()) {
+                    return false;
+                }
             }
             TrainingRoom.beside(jar).require();
             announcement.accept(wanted.file());
@@ -215,16 +217,15 @@ public final class ClassCacheRecorder {
     static boolean succeeds(ProcessBuilder command, Consumer<Duration> running) throws IOException {
         Process process = command.start();
         try {
-            Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-            for (Duration time = Duration.ZERO;
-                    time.compareTo(TIMEOUT) < 0;
-                    time = time.plus(PROGRESS_INTERVAL)) {
+            Thread ending = new Thread(process::destroyForcibly);
+            Runtime.getRuntime().addShutdownHook(ending);
+            Duration time = Duration.ZERO;
+            do {
                 running.accept(time);
-                if (process.waitFor(PROGRESS_INTERVAL)) {
-                    return process.exitValue() == 0;
-                }
-            }
-            return false;
+                time = time.plus(PROGRESS_INTERVAL);
+            } while (!process.waitFor(PROGRESS_INTERVAL) && time.compareTo(TIMEOUT) < 0);
+            Runtime.getRuntime().removeShutdownHook(ending); // fails if the hook has been started
+            return !process.isAlive() && process.exitValue() == 0;
         } catch (IllegalStateException e) {
             throw new IOException("this process is ending", e);
         } catch (InterruptedException e) {

@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -63,11 +62,11 @@ record JvmClassCache(Path jar, Path file) {
     }
 
     /** Returns the caches that would have this content, the best first. They may not exist. */
-    static Stream<JvmClassCache> withAtLeast(Path jar, Content content) {
-        Stream<JvmClassCache> profiles = Stream.of(beside(jar, Content.PROFILES), ofPackage(jar));
+    static List<JvmClassCache> withAtLeast(Path jar, Content content) {
+        JvmClassCache profiles = beside(jar, Content.PROFILES);
         return content == Content.PROFILES
-                ? profiles
-                : Stream.concat(profiles, Stream.of(beside(jar, content)));
+                ? List.of(profiles, ofPackage(jar))
+                : List.of(profiles, ofPackage(jar), beside(jar, content));
     }
 
     /**
@@ -75,7 +74,7 @@ record JvmClassCache(Path jar, Path file) {
      * other options make the cache invalid, such as a heap above 32 GiB, Java starts without it.
      */
     static List<String> bestOptions(Path jar) {
-        return withAtLeast(jar, Content.CLASSES)
+        return withAtLeast(jar, Content.CLASSES).stream()
                 .filter(cache -> cache.isIntact() && cache.fitsEnvironment())
                 .findFirst()
                 .map(JvmClassCache::options)
@@ -89,22 +88,24 @@ record JvmClassCache(Path jar, Path file) {
     /** Some options in the environment, such as {@code -Xshare:off}, would end the start. */
     private boolean fitsEnvironment() {
         Map<String, String> variables = JavaOptionVariables.ofNodes();
-        return variables.isEmpty()
-                || FITS_ENVIRONMENT.computeIfAbsent(file, _ -> isAccepted(variables));
+        try {
+            if (!variables.isEmpty() && !FITS_ENVIRONMENT.containsKey(file)) {
+                FITS_ENVIRONMENT.put(file, isAccepted(variables));
+            }
+            return FITS_ENVIRONMENT.getOrDefault(file, true);
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Whether Java starts with the cache and these environment variables. */
-    boolean isAccepted(Map<String, String> variables) {
+    boolean isAccepted(Map<String, String> variables) throws IOException {
         List<String> arguments = new ArrayList<>(options());
         arguments.addAll(List.of("-XX:AOTMode=on", "-cp", jar.toString(), "-version"));
         ProcessBuilder java =
                 ClassCacheRecorder.java(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         java.environment().putAll(variables);
-        try {
-            return ClassCacheRecorder.succeeds(java, _ -> {});
-        } catch (IOException e) {
-            return false;
-        }
+        return ClassCacheRecorder.succeeds(java, _ -> {});
     }
 
     /** Whether the cache exists with its checksum. Java may crash on a damaged one. */
@@ -116,7 +117,7 @@ record JvmClassCache(Path jar, Path file) {
         }
     }
 
-    boolean isUsable() {
+    boolean isUsable() throws IOException {
         return isIntact() && isAccepted(Map.of());
     }
 

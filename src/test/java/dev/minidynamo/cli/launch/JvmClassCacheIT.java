@@ -92,7 +92,7 @@ class JvmClassCacheIT {
     }
 
     @Test
-    void aHarmlessOptionInTheEnvironmentKeepsTheCache() {
+    void aHarmlessOptionInTheEnvironmentKeepsTheCache() throws IOException {
         JvmClassCache cache = trainedCache();
 
         assertThat(cache.isAccepted(Map.of("JAVA_TOOL_OPTIONS", "-Duser.timezone=UTC"))).isTrue();
