@@ -71,18 +71,25 @@ public final class FileDisk implements Disk, AutoCloseable {
         this.guard = guard;
         this.root = root;
         this.lockChannel = lockChannel;
-        this.lockKey = currentLockKey();
+        this.lockKey = keyOf(root.resolve(DataDirectoryGuard.LOCK));
     }
 
-    private @Nullable Object currentLockKey() throws IOException {
-        return Files.readAttributes(
-                        root.resolve(DataDirectoryGuard.LOCK), BasicFileAttributes.class)
-                .fileKey();
+    private static @Nullable Object keyOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    /** Whether a path still leads to the file with this identity. Takes one system call. */
+    private static boolean leadsTo(Path path, @Nullable Object key) throws IOException {
+        try {
+            return Objects.equals(key, keyOf(path));
+        } catch (NoSuchFileException deleted) {
+            return false;
+        }
     }
 
     /** Keeps the node from writing into a directory that is no longer the one it has read. */
     private void requireSameDirectory() throws IOException {
-        if (!exists(DataDirectoryGuard.LOCK) || !Objects.equals(lockKey, currentLockKey())) {
+        if (!leadsTo(root.resolve(DataDirectoryGuard.LOCK), lockKey)) {
             throw new IOException(root + " was deleted or replaced while the node ran");
         }
     }
@@ -344,10 +351,17 @@ public final class FileDisk implements Disk, AutoCloseable {
 
         private final Path path;
         private final FileChannel channel;
+        private final @Nullable Object key;
 
-        OpenFile(Path path, FileChannel channel) {
+        OpenFile(Path path, FileChannel channel) throws IOException {
             this.path = path;
             this.channel = channel;
+            try {
+                this.key = isPosix(path) ? keyOf(path) : null;
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
         }
 
         @Override
@@ -387,10 +401,10 @@ public final class FileDisk implements Disk, AutoCloseable {
             } catch (IOException e) {
                 throw DiskFullDetector.translatedAtSync(e);
             }
-            // Except on Windows, a deleted file can still be written and synced, but no restart
-            // finds it.
-            if (isPosix(path) && !Files.exists(path)) {
-                throw new IOException(path + " was deleted while the node ran");
+            // Except on Windows, a file that was deleted, or replaced by a copy, can still be
+            // written and synced, but no restart finds it.
+            if (isPosix(path) && !leadsTo(path, key)) {
+                throw new IOException(path + " was deleted or replaced while the node ran");
             }
         }
 

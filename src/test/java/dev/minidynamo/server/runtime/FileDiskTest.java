@@ -32,6 +32,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -203,6 +204,24 @@ class FileDiskTest {
             Files.createFile(folder.resolve("lock"));
             assertThatThrownBy(() -> replaced.open("clock")).hasMessageContaining("replaced");
             assertThat(folder.resolve("clock")).doesNotExist();
+        }
+    }
+
+    /** Programs that synchronise folders write a copy, and rename it over the original. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "open files cannot be replaced")
+    void aFileThatWasReplacedByACopyIsNotSynced() throws IOException {
+        Path path = Path.of(disk.locate("log"));
+        try (DiskFile log = disk.open("log")) {
+            log.write(0, text("kept"));
+            log.sync();
+            Path copy = Files.copy(path, directory.resolve("copy"));
+            Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
+
+            log.write(4, text("lost"));
+
+            assertThatThrownBy(log::sync)
+                    .hasMessage(path + " was deleted or replaced while the node ran");
         }
     }
 
