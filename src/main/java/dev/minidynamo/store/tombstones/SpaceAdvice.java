@@ -32,7 +32,9 @@ public record SpaceAdvice(
                 removalFreesDisk ? space.deadRecordBytes() : 0,
                 space.recordBytes(),
                 "the data",
-                "free at least " + ((missingDiskBytes + MIB - 1) / MIB) + " MiB");
+                "free at least "
+                        + ((missingDiskBytes + MIB - 1) / MIB)
+                        + " MiB on the disk or in your disk quota");
     }
 
     private String advice(long deadBytes, long bytes, String whole, String remedy) {

@@ -123,7 +123,7 @@ public final class DiskSpaceReserve {
 
     /** Returns the most space that a full disk needs before it takes all records again. */
     public long missingBytes() {
-        return options.reserveBytes() - file.leftBytes() + file.minRoomBytes();
+        return file.missingBytes() + file.minRoomBytes();
     }
 
     private long bytesForRecords() {

@@ -35,6 +35,12 @@ final class ReserveFile {
      */
     private volatile long leftBytes;
 
+    /**
+     * How much of the reserve the disk has refused at the last check, although it had reported
+     * enough free space. A quota has this effect. Written on the worker.
+     */
+    private volatile long refusedBytes;
+
     /** Whether a worker has deleted the file since the last check began. */
     private volatile boolean deleted;
 
@@ -48,6 +54,11 @@ final class ReserveFile {
 
     long leftBytes() {
         return leftBytes;
+    }
+
+    /** Returns how much space the reserve lacked at the last check. */
+    long missingBytes() {
+        return Math.max(options.reserveBytes() - leftBytes, refusedBytes);
     }
 
     boolean wasDeleted() {
@@ -74,10 +85,12 @@ final class ReserveFile {
         long usable =
                 Math.min(disk.usableBytes(), missing + room) + (missing > 0 ? fileBytes() : 0);
         leftBytes = options.reserveBytes() - Math.max(0, missing - usable);
-        if (usable < missing + room || (missing > 0 && !tryFill(path, missing))) {
+        boolean seemsToFit = usable >= missing + room;
+        refusedBytes = seemsToFit && missing > 0 ? fill(path, missing) : 0;
+        if (!seemsToFit || refusedBytes > 0) {
             return false;
         }
-        boolean hasRoom = !wasFull || tryFill(path + ".tmp", room);
+        boolean hasRoom = !wasFull || fill(path + ".tmp", room) == 0;
         disk.delete(path + ".tmp");
         if (!hasRoom && missing > 0) { // It counts as released, so no urgent write would delete it.
             disk.delete(path);
@@ -87,22 +100,24 @@ final class ReserveFile {
     }
 
     /**
-     * Creates a file of {@code bytes} random bytes. If the disk is full, deletes the file and
-     * returns false.
+     * Creates a file of {@code bytes} random bytes. If the disk is full, deletes the file.
+     *
+     * @return how many of the bytes did not fit; all of them if only the sync has failed
      */
-    private boolean tryFill(String file, long bytes) throws IOException {
+    private long fill(String file, long bytes) throws IOException {
+        long at = 0;
         try (DiskFile filled = disk.open(file)) {
             byte[] random = new byte[(int) Math.min(STEP_BYTES, bytes)];
             environment.random().nextBytes(random);
-            for (long at = 0; at < bytes; at += random.length) {
+            for (; at < bytes; at += random.length) {
                 int length = (int) Math.min(random.length, bytes - at);
                 filled.write(at, ByteBuffer.wrap(random, 0, length));
             }
             filled.sync();
-            return true;
+            return 0;
         } catch (DiskFullException full) {
             disk.delete(file);
-            return false;
+            return at < bytes ? bytes - at : bytes;
         }
     }
 

@@ -132,7 +132,8 @@ class EarlyRemovalConditionsTest {
         story.delete(second, key(1), w(2));
         story.waitFor(seconds(3));
         assertThat(story.node(first).reaper().advice().forDisk())
-                .isEqualTo("; delete keys, or free at least 1 MiB");
+                .isEqualTo(
+                        "; delete keys, or free at least 1 MiB on the disk or in your disk quota");
 
         story.waitUntil(() -> isGone(KEY), ALL_TURNS);
     }

@@ -66,7 +66,7 @@ class UpgradeOfFullNodesTest {
                 .extracting(NodeProblem::text)
                 .contains(
                         "The disk is full, so writes are refused; delete keys, or free at least 1"
-                                + " MiB.");
+                                + " MiB on the disk or in your disk quota.");
 
         for (int node : story.nodes()) {
             story.disk(node)
