@@ -7,6 +7,8 @@ import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.kv.KeyRequest;
+import dev.minidynamo.store.model.Key;
 
 import org.eclipse.jetty.client.DuplexConnectionPool;
 import org.eclipse.jetty.client.HttpClient;
@@ -63,6 +65,15 @@ public final class KeyProxyHandler extends ProxyHandler {
     /** Gives these requests another pool of connections to each node. */
     private static final String WAITING_TAG = "waiting";
 
+    /**
+     * The conditional writes of a key wait for each other at the node. Only this many of them use
+     * the ordinary connections, so that one busy key does not stall the others.
+     */
+    static final int MAX_WRITES_PER_KEY = 8;
+
+    /** Marks the further writes of a busy key, and gives them another pool of connections. */
+    private static final String BUSY_TAG = "busy";
+
     /** More than the headers of a request or response that a node's default settings allow. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
@@ -96,6 +107,9 @@ public final class KeyProxyHandler extends ProxyHandler {
     private final Map<org.eclipse.jetty.client.Request, String> waitingAtNodes =
             new ConcurrentHashMap<>();
 
+    /** The number of unfinished conditional writes of each key that has any. */
+    private final Map<Key, Integer> conditionalWrites = new ConcurrentHashMap<>();
+
     private volatile boolean closing;
 
     /**
@@ -127,7 +141,10 @@ public final class KeyProxyHandler extends ProxyHandler {
         transport.setHeaderCacheCaseSensitive(true); // keeps the case of content types
         transport.setConnectionPoolFactory(node ->
                 new DuplexConnectionPool(
-                        node, node.getOrigin().getTag() == null ? MAX_CONNECTIONS : MAX_WAITING));
+                        node,
+                        WAITING_TAG.equals(node.getOrigin().getTag())
+                                ? MAX_WAITING
+                                : MAX_CONNECTIONS));
         return new HttpClient(transport);
     }
 
@@ -168,11 +185,24 @@ public final class KeyProxyHandler extends ProxyHandler {
             if (attempt.waits()) {
                 takeWaitingPlace(request);
             }
+            Key key = KeyRequest.keyOfConditionalWrite(original);
+            if (key != null) {
+                countConditionalWrite(request, key);
+            }
             return super.handle(attempt, response, callback);
         } catch (ProblemException problem) {
             problem.toResponse().send(response, callback);
             return true;
         }
+    }
+
+    private void countConditionalWrite(Request request, Key key) {
+        if (conditionalWrites.merge(key, 1, Integer::sum) > MAX_WRITES_PER_KEY) {
+            request.setAttribute(BUSY_TAG, true);
+        }
+        Request.addCompletionListener(
+                request,
+                _ -> conditionalWrites.computeIfPresent(key, (_, n) -> n == 1 ? null : n - 1));
     }
 
     private void takeWaitingPlace(Request request) {
@@ -252,6 +282,8 @@ public final class KeyProxyHandler extends ProxyHandler {
             toNode.tag(WAITING_TAG)
                     .onResponseBegin(_ -> waitingAtNodes.remove(toNode))
                     .onComplete(_ -> waitingAtNodes.remove(toNode));
+        } else if (attempt.getAttribute(BUSY_TAG) != null) {
+            toNode.tag(BUSY_TAG);
         }
         return toNode;
     }

@@ -262,6 +262,33 @@ class KeyProxyHandlerTest {
     }
 
     @Test
+    void theConditionalWritesOfABusyKeyHoldUpNoOtherKey() throws Exception {
+        start(
+                node(exchange -> {
+                    if (exchange.getRequestURI().toString().contains("busy")) {
+                        end.await();
+                    }
+                    exchange.sendResponseHeaders(204, -1);
+                }));
+        String condition = "If-Match: *\r\n";
+        int passedOn = KeyProxyHandler.MAX_WRITES_PER_KEY + KeyProxyHandler.MAX_CONNECTIONS;
+        for (int i = 1; i <= passedOn + 20; i++) {
+            String target = i % 2 == 0 ? "/kv/busy?timeout=60000" : "/kv?key=busy&timeout=60000";
+            begin("DELETE", target, condition);
+            int begun = Math.min(i, passedOn);
+            if (i % 64 == 0 || i == passedOn) {
+                await().until(() -> received.size() == begun);
+            }
+        }
+
+        assertThat(send("GET", "/kv/other", "", "").status()).isEqualTo(204);
+        // Finished writes do not make their key busy.
+        for (int i = 0; i < 2 * KeyProxyHandler.MAX_WRITES_PER_KEY; i++) {
+            assertThat(send("PUT", "/kv/other", condition, "v").status()).isEqualTo(204);
+        }
+    }
+
+    @Test
     void theNextNodeGetsOnlyTheRestOfAWait() throws Exception {
         start(silent(), echoing());
 
@@ -553,9 +580,13 @@ class KeyProxyHandlerTest {
     }
 
     private RawHttp.Kept begin(String target) throws IOException {
+        return begin("GET", target, "");
+    }
+
+    private RawHttp.Kept begin(String method, String target, String headers) throws IOException {
         RawHttp.Kept client = new RawHttp.Kept(port);
         opened.add(client);
-        client.send("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        client.send(method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n");
         return client;
     }
 
