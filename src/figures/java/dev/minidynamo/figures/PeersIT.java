@@ -249,7 +249,7 @@ class PeersIT {
     }
 
     private static void storeInEtcd(String url, int keys) throws Exception {
-        NodeClient http = NodeClient.ofCommand(null);
+        NodeClient http = NodeClient.ofCommand(null, Duration.ofSeconds(10));
         Base64.Encoder base64 = Base64.getEncoder();
         List<Callable<Integer>> transactions = new ArrayList<>();
         for (int first = 0; first < keys; first += ETCD_TRANSACTION) {

@@ -35,8 +35,8 @@ public final class NodeClient implements ClientRuntime {
     /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The time that a command waits for a connection; its server may be far away. */
-    private static final Duration COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    /** The least time that a command waits for a connection; its server may be far away. */
+    private static final Duration MIN_COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** Longer than the second after which a node reports that its event loop hangs. */
     private static final Duration HEALTH_TIMEOUT = Duration.ofMillis(1500);
@@ -66,9 +66,19 @@ public final class NodeClient implements ClientRuntime {
         this.apiToken = apiToken;
     }
 
-    /** Returns the client of a command, which sends the same token with each request. */
-    public static NodeClient ofCommand(@Nullable String token) {
-        return new NodeClient(token, token, null, COMMAND_CONNECT_TIMEOUT);
+    /**
+     * Returns the client of a command, which sends the same token with each request.
+     *
+     * @param timeout how long the command waits for an answer; connecting may take a third of it
+     */
+    public static NodeClient ofCommand(@Nullable String token, Duration timeout) {
+        Duration third = timeout.dividedBy(3);
+        boolean isShort = third.compareTo(MIN_COMMAND_CONNECT_TIMEOUT) < 0;
+        return new NodeClient(token, token, null, isShort ? MIN_COMMAND_CONNECT_TIMEOUT : third);
+    }
+
+    Duration connectTimeout() {
+        return http.connectTimeout();
     }
 
     /** Returns the URL of the server at {@code host:port}. */

@@ -89,6 +89,10 @@ public final class TimeLimitedHttpClient {
         }
     }
 
+    Duration connectTimeout() {
+        return plain.connectTimeout().orElseThrow();
+    }
+
     SSLContext sslContext() {
         return secure.get().sslContext();
     }

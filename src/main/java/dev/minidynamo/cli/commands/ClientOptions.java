@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The flags {@code --url} and {@code --timeout}: the nodes to which a command sends its requests,
@@ -44,6 +45,13 @@ class ClientOptions {
                     "How long to wait for an answer; a slow upload gets up to a minute more"
                             + " (default: ${DEFAULT-VALUE}).")
     Duration timeout = Duration.ZERO;
+
+    /** Returns the complete addresses, for a question that has to name the cluster. */
+    String addresses() {
+        return urls.stream()
+                .map(url -> CommandClient.url(url).toString())
+                .collect(Collectors.joining(" or "));
+    }
 
     /** The flags of commands that read or write keys: the nodes, and the API token. */
     static final class OfKeys extends ClientOptions {

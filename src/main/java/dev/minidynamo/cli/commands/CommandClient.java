@@ -46,7 +46,7 @@ final class CommandClient {
     CommandClient(List<String> urls, Duration timeout, @Nullable String token) {
         urls.forEach(this::addServer);
         this.timeout = timeout;
-        this.http = NodeClient.ofCommand(token);
+        this.http = NodeClient.ofCommand(token, timeout);
         if (timeout.isZero()) {
             throw CommandException.invalidValue("timeout", "0", DurationParser.ACCEPTED);
         }

@@ -168,7 +168,9 @@ public final class DeleteCommand extends AbstractKeyCommand {
                 keys(keys)
                         + (beginning.isEmpty()
                                 ? ""
-                                : " with the prefix \"" + TerminalText.escape(beginning) + "\"");
+                                : " with the prefix \"" + TerminalText.escape(beginning) + "\"")
+                        + " from the cluster at "
+                        + client.addresses();
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new CommandException(

@@ -105,8 +105,8 @@ final class RemoveNodeCommand extends AbstractRingCommand {
                         lost, and a removed node cannot rejoin with its old data. Do not remove a
                         node that is only down for a while.
                         """
-                                + "Continue? [y/N] ",
-                        names());
+                                + "Continue with the cluster at %s? [y/N] ",
+                        names(), nodes.addresses());
         return response != null && response.strip().toLowerCase(Locale.ROOT).startsWith("y");
     }
 }

@@ -254,7 +254,9 @@ class ExportIT extends CommandLineFixture {
                 .containsExactly("cart/old/\\x1b", "cart/old/00000");
         assertThat(run("delete", url(to), "--prefix=cart/old/")).isEqualTo(2);
         assertThat(run("delete", url(to), "--prefix=", "--yes")).isEqualTo(2);
-        assertThat(err.toString()).contains("would delete 2 keys", "add --yes", "use --all");
+        assertThat(err.toString())
+                .contains("would delete 2 keys", "add --yes", "use --all")
+                .contains("from the cluster at " + url(to).replace("--url=", "") + ":");
         assertThat(run("delete", url(to), "--prefix=cart/old/", "--yes")).isZero();
         assertThat(out.toString()).contains("keys deleted: 2.");
         assertThat(exported(to, "cart/old")).isEqualTo(crates("cart/older", 1, 1));

@@ -86,7 +86,10 @@ class ManyKeysTest {
     private static KeyClient client(int maxAttempts) {
         List<Server> servers = List.of(new Server("n1", "127.0.0.1:" + proxy.port()));
         return new KeyClient(
-                NodeClient.ofCommand(null), () -> servers, Duration.ofSeconds(20), maxAttempts);
+                NodeClient.ofCommand(null, Duration.ofSeconds(20)),
+                () -> servers,
+                Duration.ofSeconds(20),
+                maxAttempts);
     }
 
     private static String lines(String prefix, int count) {

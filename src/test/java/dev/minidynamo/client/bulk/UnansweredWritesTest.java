@@ -59,7 +59,10 @@ class UnansweredWritesTest {
 
     private KeyClient client(Server... servers) {
         return new KeyClient(
-                NodeClient.ofCommand(null), () -> List.of(servers), Duration.ofSeconds(20), 5);
+                NodeClient.ofCommand(null, Duration.ofSeconds(20)),
+                () -> List.of(servers),
+                Duration.ofSeconds(20),
+                5);
     }
 
     private Server direct() {

@@ -68,7 +68,7 @@ class KeysPageIT {
     private static final String SCRIPT =
             "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/><script>alert(2)</script>";
     private static final String ODD = "odd/<img src=x onerror=alert(1)>\"'&+%#?{é}🦄";
-    private static final NodeClient HTTP = NodeClient.ofCommand(null);
+    private static final NodeClient HTTP = NodeClient.ofCommand(null, Duration.ofSeconds(10));
 
     /** By percent-encoded key. */
     private static final Map<String, Value> expected = new TreeMap<>();

@@ -33,7 +33,8 @@ class FrozenTerminalIT {
         command.addAll(List.of("--nodes=1", "--port=" + port, "--data-dir=" + folder.path()));
         Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (TestRequests requests = new TestRequests(null)) {
-            readUntilItIsUp(program.inputReader());
+            assertThat(readUntilItIsUp(program.inputReader()))
+                    .contains("add --url=http://127.0.0.1:" + (port + 1));
             Path output = Path.of("/proc", String.valueOf(program.pid()), "fd/1");
             assumeTrue(Files.exists(output), "only Linux lets another process fill the pipe");
             Process filler = new ProcessBuilder("sh", "-c", FILL.formatted(program.pid())).start();
@@ -55,11 +56,14 @@ class FrozenTerminalIT {
         }
     }
 
-    private static void readUntilItIsUp(BufferedReader lines) throws IOException {
+    private static String readUntilItIsUp(BufferedReader lines) throws IOException {
+        StringBuilder output = new StringBuilder();
         String line = lines.readLine();
         while (line != null && !line.startsWith("Ctrl-C")) {
+            output.append(line).append('\n');
             line = lines.readLine();
         }
         assertThat(line).as("the program is up").isNotNull();
+        return output.toString();
     }
 }
