@@ -214,6 +214,20 @@ class ExamplesIT {
             System.out.println("renewed " + sessions.find(old)); // prints: renewed Optional.empty
             """;
 
+    /** Merges a sibling that comes in Base64, and does not take an error for an empty cart. */
+    private static final String UNUSUAL_CARTS =
+            """
+            String odd = "tea" + (char) 0x7f;
+            carts.write("odd", new Cart(Set.of(odd)), "");
+            carts.write("odd", new Cart(Set.of("jam")), "");
+            System.out.println("odd " + carts.read("odd").cart().items().equals(Set.of(odd, "jam"))); // prints: odd true
+            try {
+                carts.read("x".repeat(2000));
+            } catch (RestClientResponseException refusal) {
+                System.out.println("refused " + refusal.getStatusCode().value()); // prints: refused 414
+            }
+            """;
+
     private static HttpServer shop;
     private static RealCluster cluster;
 
@@ -383,15 +397,17 @@ class ExamplesIT {
     }
 
     @Test
-    void theRecipeForSessionsPrintsWhatItSays(@TempDir Path folder) throws Exception {
+    void theRecipesInJavaPrintWhatTheySay(@TempDir Path folder) throws Exception {
         String source =
                 """
                 import org.springframework.http.MediaType;
+                import org.springframework.http.client.JdkClientHttpRequestFactory;
                 import org.springframework.web.client.*;
+                import tools.jackson.databind.json.JsonMapper;
                 void main() throws Exception { %s }
                 """
-                        .formatted(recipes("java") + DISTURBED_SESSIONS);
-        Path file = Files.writeString(folder.resolve("Sessions.java"), source);
+                        .formatted(recipes("java") + DISTURBED_SESSIONS + UNUSUAL_CARTS);
+        Path file = Files.writeString(folder.resolve("Recipes.java"), source);
         String libraries = RealProcess.restClientLibraries();
         printsWhatItSays(
                 source,
