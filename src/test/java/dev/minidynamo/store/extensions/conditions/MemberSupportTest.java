@@ -1,0 +1,48 @@
+package dev.minidynamo.store.extensions.conditions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.ConditionSupport;
+import dev.minidynamo.store.protocol.DeadEntryCost;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
+import dev.minidynamo.store.ring.Ring;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+class MemberSupportTest {
+
+    private static final NodeId N1 = new NodeId("n1");
+    private static final NodeId N2 = new NodeId("n2");
+    private static final NodeId N3 = new NodeId("n3");
+
+    private static Ring ringOf(NodeId... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(id, id + ":1", "", null))
+                        .toList();
+        return new Ring(new ClusterConfig("test", members, 8, 2, 2, 2));
+    }
+
+    private static BatchHeader n2VouchesFor(Ring ring) {
+        return new BatchHeader(N2, ring.fingerprint(), 0, 0, RecordCountWatermark.NONE)
+                .with(null, DeadEntryCost.UNKNOWN, false, ConditionSupport.ALL_MEMBERS, true);
+    }
+
+    @Test
+    void aPeerVouchesOnlyForTheMembersOfItsOwnRing() {
+        Ring ring = ringOf(N1, N2, N3);
+        MemberSupport support = new MemberSupport(N1, ring, List.of(), _ -> {});
+
+        support.observe(n2VouchesFor(ringOf(N1, N2)));
+        assertThat(support.unreportedMembers()).containsExactly(N3);
+
+        support.observe(n2VouchesFor(ring));
+        assertThat(support.unreportedMembers()).isEmpty();
+    }
+}
