@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 
 /**
  * P18: no conditional writer starves. After the healing, up to three members keep writing one key,
- * and the last of them is further away. Each write has to succeed, and may be overtaken only a few
- * times.
+ * and the last of them is further away. Each write may be overtaken only a few times. It has to
+ * succeed, except that the outcome of each member's first write may be unknown.
  */
 public final class StarvationChecker {
 
@@ -87,11 +87,16 @@ public final class StarvationChecker {
         // A single owner needs no messages, and writes many times before a rival is heard.
         int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
+        // The nodes take turns only after their first writes have met.
+        boolean mayCollide = written == 0;
         Consumer<WriteOutcome> next =
                 outcome -> {
                     int overtaking = written - writtenBefore;
                     InvariantViolation.check(
-                            outcome instanceof WriteOutcome.Written && overtaking <= maxOvertaking,
+                            (outcome instanceof WriteOutcome.Written
+                                            || (mayCollide
+                                                    && outcome instanceof WriteOutcome.Unsettled))
+                                    && overtaking <= maxOvertaking,
                             "P18",
                             () ->
                                     "a writer at "
