@@ -23,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -78,7 +79,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
     }
 
-    /** Whether a path still leads to the file with this identity. Takes one system call. */
+    /** Whether a path still leads to the file with this identity. */
     private static boolean leadsTo(Path path, @Nullable Object key) throws IOException {
         try {
             return Objects.equals(key, keyOf(path));
@@ -349,9 +350,15 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     static final class OpenFile implements DiskFile {
 
+        /** On some file systems, changes within this time get the same timestamp. */
+        private static final long TIME_STEP_MILLIS = 2_000;
+
         private final Path path;
         private final FileChannel channel;
         private final @Nullable Object key;
+
+        /** The last change of the folder after which the file was found in its place. */
+        private volatile @Nullable FileTime checkedFolderTime;
 
         OpenFile(Path path, FileChannel channel) throws IOException {
             this.path = path;
@@ -403,9 +410,29 @@ public final class FileDisk implements Disk, AutoCloseable {
             }
             // Except on Windows, a file that was deleted, or replaced by a copy, can still be
             // written and synced, but no restart finds it.
-            if (isPosix(path) && !leadsTo(path, key)) {
+            if (isPosix(path) && !isInPlace()) {
                 throw new IOException(path + " was deleted or replaced while the node ran");
             }
+        }
+
+        /**
+         * Looks at the file only if its folder has changed. After a read of a file's attributes,
+         * Linux records the exact time of the next write, which slows down each sync.
+         */
+        private boolean isInPlace() throws IOException {
+            FileTime changed;
+            try {
+                changed = (FileTime) Files.getAttribute(path.resolveSibling("."), "unix:ctime");
+            } catch (NoSuchFileException deleted) {
+                return false;
+            }
+            if (changed.equals(checkedFolderTime)) {
+                return true;
+            }
+            boolean isSettled = changed.toMillis() < System.currentTimeMillis() - TIME_STEP_MILLIS;
+            boolean isInPlace = leadsTo(path, key);
+            checkedFolderTime = isInPlace && isSettled ? changed : null;
+            return isInPlace;
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.minidynamo.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.minidynamo.store.ports.DiskFile;
@@ -208,11 +209,15 @@ class FileDiskTest {
     }
 
     /** Programs that synchronise folders write a copy, and rename it over the original. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_100})
+    @Tag("slow")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "open files cannot be replaced")
-    void aFileThatWasReplacedByACopyIsNotSynced() throws IOException {
+    void aFileThatWasReplacedByACopyIsNotSynced(int folderAgeMillis) throws IOException {
         Path path = Path.of(disk.locate("log"));
         try (DiskFile log = disk.open("log")) {
+            long opened = System.currentTimeMillis();
+            await().until(() -> System.currentTimeMillis() >= opened + folderAgeMillis);
             log.write(0, text("kept"));
             log.sync();
             Path copy = Files.copy(path, directory.resolve("copy"));
