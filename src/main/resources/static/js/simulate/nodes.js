@@ -9,7 +9,7 @@ export function drawNode(film, node, event, key, owners, numbered) {
   const { x, y, r, tagsBeside } = placeOf(film, node);
   const order = owners.indexOf(node);
   const held = state.copies[key] ?? -1;
-  const hidden = hiddenCells(film, state, key);
+  const hidden = hiddenCells(film, state, key).map((cell) => (numbered && !cell.ballot ? numberedProposal(film, cell, event, key) : cell));
   const label = `${film.nodes[node]}, ${state.condition}${held < 0 ? "" : `, holds ${film.versions[held].value}`}`;
   const group = draw("g", { class: "node", transform: `translate(${x} ${y})`, "data-slot": node % 8, "data-condition": state.condition, "data-node": film.nodes[node], ...choosable(film, film.nodes[node], [label, ...hidden.map(tagOf)].join(", ")) });
   group.append(draw("circle", { r, class: "body" }), draw("text", { class: "name", dy: -r * 0.27 }, film.nodes[node]));
@@ -60,6 +60,14 @@ function numberedCopy(version, r) {
   const text = `${shortened(version.value, 8)} ${versionName(version)}`;
   return moved(chip(text, Math.min(25, 185 / text.length), { class: "copy" }), 0, r * 0.2);
 }
+
+// A proposal belongs to the last ballot that its node has opened.
+function numberedProposal(film, proposal, event, key) {
+  const number = lastBallotOf(film, proposal.writer, highestBallot(film, event, key).number);
+  return { ...proposal, value: proposal.value.replace("proposal", `proposal ${number}`) };
+}
+
+export const lastBallotOf = (film, node, atMost) => Math.max(...film.versions.filter(({ ballot, writer }) => writer === node && ballot <= atMost).map(({ ballot }) => ballot));
 
 // The key's ballot and, until it is cleared, its proposal.
 export function hiddenCells(film, state, key) {

@@ -1,5 +1,5 @@
 // A race for a booking: a lane with the requests of each client, and how far the nodes have got with the highest ballot.
-import { hiddenCells, highestBallot, versionName } from "./nodes.js";
+import { hiddenCells, highestBallot, lastBallotOf, versionName } from "./nodes.js";
 import { RACE_SIZE, placeOf, placeOfClient } from "./places.js";
 import { draw } from "./svg.js";
 
@@ -109,8 +109,7 @@ function tally(film, event, start, key) {
 
   const refusals = film.messages.filter(({ kind, label, sent }) => kind === "no" && label === "refused" && sent > start && sent <= event);
   if (refusals.length > 0) {
-    const loser = film.nodes[refusals.at(-1).to];
-    const lost = Math.max(...film.versions.filter(({ ballot, writer }) => writer === loser && ballot < number).map(({ ballot }) => ballot));
+    const lost = lastBallotOf(film, film.nodes[refusals.at(-1).to], number - 1);
     return [`${nodes(new Set(refusals.map(({ from }) => from)).size)} refused ballot ${lost}`, PROMISE];
   }
 

@@ -21,6 +21,7 @@ final class HandoffScenario implements Scenario.Script {
     private final ScenarioKeySet keys;
     private final String writer;
     private final String victim;
+    private String addedNode = "";
     private String keeper = "";
     private long hints;
     private long deliveryMillis;
@@ -47,8 +48,8 @@ final class HandoffScenario implements Scenario.Script {
             steps.add(
                     new ScenarioStep(
                             "Add a node, so that each key has a fallback",
-                            "A new node appears. A fallback does not own a key, but can stand in"
-                                    + " for one of its owners.",
+                            "A new node appears. For each key, one node is now not an owner. That"
+                                + " node is the key's fallback.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
@@ -61,9 +62,9 @@ final class HandoffScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Write a new value for each key",
                         (withFallback
-                                        ? "The copies on %1$s become old. The fallback stands in"
-                                                + " for %1$s, and keeps each write as a hint: a"
-                                                + " yellow tag."
+                                        ? "The copies on %1$s become old. The fallback, which is"
+                                              + " not an owner, stands in for %1$s. It keeps each"
+                                              + " write as a hint: a yellow tag."
                                         : "The copies on %1$s become old. Each yellow tag is a"
                                               + " hint: a write that another node keeps for %1$s.")
                                 .formatted(victim),
@@ -86,7 +87,8 @@ final class HandoffScenario implements Scenario.Script {
     }
 
     private void addFallback() {
-        operations.evidence(cluster.join() + " has joined and leaves at the end");
+        addedNode = cluster.join();
+        operations.evidence(addedNode + " has joined and leaves at the end");
     }
 
     private void kill() throws InterruptedException {
@@ -138,6 +140,9 @@ final class HandoffScenario implements Scenario.Script {
     @Override
     public String result() {
         return "All %d writes succeeded while %s was down. %s kept %d hints through a kill, and delivered them within %s once it could reach %s."
-                .formatted(KEYS, victim, keeper, hints, duration(deliveryMillis), victim);
+                        .formatted(KEYS, victim, keeper, hints, duration(deliveryMillis), victim)
+                + (addedNode.isEmpty()
+                        ? ""
+                        : " Afterwards, " + addedNode + " left and handed over its keys.");
     }
 }

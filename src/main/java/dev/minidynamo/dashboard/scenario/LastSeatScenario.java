@@ -72,8 +72,8 @@ final class LastSeatScenario implements Scenario.Script {
                         this::bobLoses),
                 new ScenarioStep(
                         "Compare the two seats",
-                        "Both seats have one name. Only with a condition is every client told the"
-                                + " truth.",
+                        "Each seat ends with one name, but only the condition has prevented a"
+                                + " double booking.",
                         this::compare));
     }
 

@@ -33,7 +33,10 @@ final class LastSeatLesson {
     /** Lets the nodes finish what they are storing, so that a step ends with a still picture. */
     private static final long SYNC_MILLIS = 20;
 
-    /** Longer than Bob's node waits for another writer, and shorter than Ann's timeout. */
+    /** A ballot of this age is no longer waited for. Until then, Bob's node would keep asking. */
+    private static final long PATIENCE_MILLIS = 510;
+
+    /** Leaves Bob time to book after that, and is shorter than Ann's timeout. */
     private static final long SLOW_BALLOT_MILLIS = 900;
 
     private static final String WITH_CONDITION =
@@ -172,7 +175,7 @@ final class LastSeatLesson {
     private static void delayAnnsBallot(LessonScript script) {
         script.step(
                 "They start again. {1} opens ballot 2 for Ann, but its two messages are slow. So"
-                    + " far, only {1} itself has accepted this ballot.");
+                        + " far, only {1} itself has accepted this ballot.");
         beginRace(script, "With a condition, and two slow messages");
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
         script.await(() -> script.sends(ANN, "ballot?")); // its next messages store the ballot
@@ -181,11 +184,13 @@ final class LastSeatLesson {
         script.await(() -> script.sends(ANN, "ballot"));
         script.slow(ANN, BOB, 0);
         script.slow(ANN, THIRD, 0);
-        script.run(SYNC_MILLIS);
+        script.run(PATIENCE_MILLIS);
+        script.recorder.addSentence("half a second has passed");
+        script.recorder.sample();
 
         script.step(
-                "{2} does not wait for ever. It opens the higher ballot 3 for Bob, and the nodes"
-                    + " accept it. Bob's name is chosen, while ballot 2 is still on its way.");
+                "Ballot 2 has been open for too long, so {2} opens the higher ballot 3 for Bob. The"
+                    + " nodes accept it and choose his name, while ballot 2 is still on its way.");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
         script.await(() -> script.holdAll("Bob"));
         script.run(SYNC_MILLIS);
@@ -195,11 +200,16 @@ final class LastSeatLesson {
                     + " ballot 3. This is what ballots are for: a late attempt cannot replace Bob's"
                     + " booking.");
         String refused = MessageLabel.BALLOT_REFUSED.label();
+        // Otherwise, one refusal could arrive before the other is sent.
+        script.slow(BOB, ANN, SYNC_MILLIS);
+        script.slow(THIRD, ANN, SYNC_MILLIS);
         script.await(() -> script.sends(BOB, refused) && script.sends(THIRD, refused));
+        script.slow(BOB, ANN, 0);
+        script.slow(THIRD, ANN, 0);
 
         script.step(
                 "Its ballot was refused, so {1} must begin again with a read. The seat no longer"
-                    + " has the version that Ann's condition names, so she gets 412.");
+                        + " has the version that Ann's condition names, so she gets 412.");
         script.settle();
     }
 

@@ -171,7 +171,7 @@ class LessonsIT {
     void ballotAndProposalAreShownBesideTheirKeyUntilTheProposalIsCleared() {
         Page page = open("?lesson=last-seat&step=5");
         Locator tags = page.locator(".chip-hidden");
-        seen(tags.getByText("proposal: Ann").first()).isVisible();
+        seen(tags.getByText("proposal 1: Ann").first()).isVisible();
         seen(page.locator("#key option")).hasCount(1);
         seen(page.locator(".lane[data-client=Bob]")).containsText("waits");
         seen(page.locator(".band, .order")).hasCount(0);
@@ -444,5 +444,15 @@ class LessonsIT {
         seen(pins.last()).containsText(OptionalStoreFeature.READ_REPAIR.sentence());
         pins.first().click();
         seen(pins).hasCount(1);
+    }
+
+    @Test
+    void theOpenListOfEventsLeavesTheLastLinkInViewOnALaptop() {
+        Page page = open("?lesson=last-seat&step=13");
+        page.setViewportSize(1366, 680);
+        seen(page.locator("#log[open]")).isVisible();
+
+        BoundingBox link = page.locator(".real").boundingBox();
+        assertThat(link.y + link.height).isLessThanOrEqualTo(page.locator(".turn").boundingBox().y);
     }
 }

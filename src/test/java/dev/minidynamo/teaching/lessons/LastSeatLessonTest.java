@@ -127,6 +127,12 @@ class LastSeatLessonTest {
         assertStep(8, "the higher ballot 3", "Bob: done", "Bob");
         assertThat(held(8, 1)).containsOnly("3: ballot by " + bobsNode);
 
+        assertThat(sentences(8))
+                .as("Bob's node goes ahead without waiting")
+                .filteredOn(
+                        text -> text.startsWith(bobsNode + " to " + annsNode + ": which ballot"))
+                .hasSizeLessThanOrEqualTo(3);
+
         assertStep(9, "Ballot 2 arrives, and is refused", "", "Bob");
         assertThat(sentences(9))
                 .filteredOn(
