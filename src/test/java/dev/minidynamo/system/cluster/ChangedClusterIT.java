@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,15 +64,21 @@ class ChangedClusterIT {
     }
 
     private void press(String path) {
-        await().atMost(PATIENCE)
-                .until(() ->
-                        requests.send("POST", url(0) + "/control/" + path, "", "Origin", url(0))
-                                        .statusCode()
-                                == 200);
+        await().atMost(PATIENCE).until(() -> isAccepted(url(0) + "/control/" + path));
+    }
+
+    /** A join can take longer than a request waits, and must not be asked for a second time. */
+    private boolean isAccepted(String url) {
+        try {
+            return requests.send("POST", url, "", "Origin", url(0)).statusCode() == 200;
+        } catch (UncheckedIOException e) {
+            return e.getCause() instanceof HttpTimeoutException;
+        }
     }
 
     private void awaitRing(Predicate<MembersReport> condition) {
         await().atMost(PATIENCE)
+                .ignoreException(UncheckedIOException.class)
                 .until(
                         () ->
                                 JsonMapping.MAPPER.readValue(
@@ -84,6 +92,7 @@ class ChangedClusterIT {
         start("--config=none", "--port=" + port, "--nodes=1");
         assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
         press("nodes");
+        awaitRing(ring -> ring.nodes().size() == 2);
         press("nodes/n2/remove");
         awaitRing(ring -> ring.nodes().size() == 1);
 
