@@ -2,7 +2,6 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.teaching.recording.ClientObservations;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 /**
  * A lesson that shows why neither quorums nor a check on each node can prevent a double booking,
@@ -29,9 +28,6 @@ final class LastSeatLesson {
      * them, to keep its picture simple.
      */
     private static final long HINT_MILLIS = 2_100;
-
-    /** Lets the nodes finish what they are storing, so that a step ends with a still picture. */
-    private static final long SYNC_MILLIS = 20;
 
     /** A ballot of this age is no longer waited for. Until then, Bob's node would keep asking. */
     private static final long PATIENCE_MILLIS = 510;
@@ -174,9 +170,10 @@ final class LastSeatLesson {
 
     private static void delayAnnsBallot(LessonScript script) {
         script.step(
-                "They start again. {1} opens ballot 2 for Ann, but its two messages are slow. So"
-                        + " far, only {1} itself has accepted this ballot.");
-        beginRace(script, "With a condition, and two slow messages");
+                "They start again. Ann's ballot 2 is slow, so ballot 3 overtakes it and chooses"
+                    + " Bob. The nodes refuse the late ballot 2, because it is lower. Ann gets"
+                    + " 412.");
+        beginRace(script, "With a condition, and a ballot that comes late");
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
         script.await(() -> script.sends(ANN, "ballot?")); // its next messages store the ballot
         script.slow(ANN, BOB, SLOW_BALLOT_MILLIS);
@@ -187,29 +184,7 @@ final class LastSeatLesson {
         script.run(PATIENCE_MILLIS);
         script.recorder.addSentence("half a second has passed");
         script.recorder.sample();
-
-        script.step(
-                "Ballot 2 has been open for too long, so {2} opens the higher ballot 3 for Bob. The"
-                    + " nodes accept it and choose his name, while ballot 2 is still on its way.");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
-        script.await(() -> script.holdAll("Bob"));
-        script.run(SYNC_MILLIS);
-
-        script.step(
-                "Ballot 2 arrives, and is refused, because the nodes have accepted the higher"
-                    + " ballot 3. This is what ballots are for: a late attempt cannot replace Bob's"
-                    + " booking.");
-        String refused = MessageLabel.BALLOT_REFUSED.label();
-        // Otherwise, one refusal could arrive before the other is sent.
-        script.slow(BOB, ANN, SYNC_MILLIS);
-        script.slow(THIRD, ANN, SYNC_MILLIS);
-        script.await(() -> script.sends(BOB, refused) && script.sends(THIRD, refused));
-        script.slow(BOB, ANN, 0);
-        script.slow(THIRD, ANN, 0);
-
-        script.step(
-                "Its ballot was refused, so {1} must begin again with a read. The seat no longer"
-                        + " has the version that Ann's condition names, so she gets 412.");
         script.settle();
     }
 
@@ -230,10 +205,9 @@ final class LastSeatLesson {
         if (script.conditionsNeedAllOwners()) {
             script.step(
                     "These quorums need every node, so Bob is refused until {1} is back. Then {2}"
-                            + " takes over with ballot "
+                        + " takes over with ballot "
                             + ballot
-                            + ". It finds Ann's proposal, which may be chosen,"
-                            + " and keeps it.");
+                            + ", and finishes Ann's proposal. Bob gets 412.");
             script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
             script.settle();
             restartAnnsNode(script);
@@ -241,21 +215,11 @@ final class LastSeatLesson {
             script.step(
                     "{2} takes over with ballot "
                             + ballot
-                            + ". That is safe: any {w} of {n} nodes include one"
-                            + " with Ann's proposal. It may have been chosen already, so {2} must"
-                            + " propose Ann again.");
+                            + ". It finds Ann's proposal, which may be chosen already, so it"
+                            + " finishes her write. Bob gets 412. Once {1} is back, Ann reads her"
+                            + " name.");
         }
-        script.askVisitor(
-                "The seat is still free, and Bob will write. His node {2} may take over with a"
-                        + " higher ballot. Which name will it propose?",
-                "Ann", "Bob");
-        script.solution("Ann");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
-        script.await(() -> script.quorumHolds(HiddenKey.PROPOSAL, BOB));
-
-        script.step(
-                "{2} finishes Ann's write, so Bob gets 412. Once {1} is back, Ann reads her own"
-                        + " name. With ballots, there is at most one winner, even if a node dies.");
         script.settle();
         if (!script.conditionsNeedAllOwners()) {
             restartAnnsNode(script);

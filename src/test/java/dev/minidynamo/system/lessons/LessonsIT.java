@@ -189,9 +189,7 @@ class LessonsIT {
         seen(tags).hasCount(3);
         seen(tags.getByText("ballot 1 by")).hasCount(3);
 
-        for (int step = 0; step < 3; step++) {
-            page.keyboard().press("ArrowRight");
-        }
+        page.keyboard().press("ArrowRight");
         seen(page.locator(".tally")).hasText("2 of 3 nodes have refused ballot 2");
     }
 
@@ -448,7 +446,7 @@ class LessonsIT {
 
     @Test
     void theOpenListOfEventsLeavesTheLastLinkInViewOnALaptop() {
-        Page page = open("?lesson=last-seat&step=13");
+        Page page = open("?lesson=last-seat&step=9");
         page.setViewportSize(1366, 680);
         seen(page.locator("#log[open]")).isVisible();
 

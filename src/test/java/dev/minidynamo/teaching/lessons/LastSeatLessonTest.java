@@ -56,7 +56,7 @@ class LastSeatLessonTest {
         assertThat(held(6, 1)).containsOnly("1: ballot by " + annsNode);
         assertThat(held(6, 2)).containsOnly("cleared proposal");
 
-        int kill = w == 2 ? 11 : 7;
+        int kill = w == 2 ? 8 : 7;
         int ballot = w == 2 ? 4 : 2;
         if (w == 2) {
             assertThatTheLowerBallotLoses(annsNode, bobsNode);
@@ -70,15 +70,16 @@ class LastSeatLessonTest {
         assertStep(
                 kill + 1,
                 bobsNode + " takes over with ballot " + (ballot + 1),
-                w == 2 ? "" : "Bob: no",
-                "free");
+                (w == 2 ? "" : "Bob: no, ") + "Bob: 412, Ann ?: Ann",
+                "Ann");
         assertThat(held(kill + 1, 1))
                 .filteredOn(((ballot + 1) + ": ballot by " + bobsNode)::equals)
                 .hasSizeGreaterThanOrEqualTo(w);
-        assertThat(held(kill + 1, 2))
-                .contains("proposal: " + recording.steps().get(kill + 1).solution())
-                .doesNotContain("proposal: Bob");
-        assertStep(kill + 2, "reads her own name", "Bob: 412, Ann ?: Ann", "Ann");
+        assertThat(sentences(kill + 1))
+                .anyMatch(text ->
+                        text.startsWith(bobsNode + " to ")
+                                && text.contains("store the proposal: Ann"))
+                .noneMatch(text -> text.contains("proposal: Bob"));
         assertThat(recording.told().contradictions()).isEmpty();
         assertThat(recording.messages())
                 .extracting(Recording.Message::label)
@@ -117,30 +118,17 @@ class LastSeatLessonTest {
     }
 
     private void assertThatTheLowerBallotLoses(String annsNode, String bobsNode) {
-        assertStep(7, "opens ballot 2", FREED_AND_READ, "free");
-        assertThat(held(7, 1))
-                .containsExactlyInAnyOrder(
-                        "2: ballot by " + annsNode,
-                        "1: ballot by " + annsNode,
-                        "1: ballot by " + annsNode);
-
-        assertStep(8, "the higher ballot 3", "Bob: done", "Bob");
-        assertThat(held(8, 1)).containsOnly("3: ballot by " + bobsNode);
-
-        assertThat(sentences(8))
+        assertStep(7, "refuse the late ballot 2", FREED_AND_READ + ", Ann: 412, Bob: done", "Bob");
+        assertThat(held(7, 1)).containsOnly("3: ballot by " + bobsNode);
+        assertThat(sentences(7))
+                .filteredOn(
+                        text -> text.endsWith(annsNode + ": " + MessageLabel.BALLOT_REFUSED.text()))
+                .hasSize(2);
+        assertThat(sentences(7))
                 .as("Bob's node goes ahead without waiting")
                 .filteredOn(
                         text -> text.startsWith(bobsNode + " to " + annsNode + ": which ballot"))
                 .hasSizeLessThanOrEqualTo(3);
-
-        assertStep(9, "Ballot 2 arrives, and is refused", "", "Bob");
-        assertThat(sentences(9))
-                .filteredOn(
-                        text -> text.endsWith(annsNode + ": " + MessageLabel.BALLOT_REFUSED.text()))
-                .hasSize(2);
-
-        assertStep(10, "she gets 412", "Ann: 412", "Bob");
-        assertThat(held(10, 1)).containsOnly("3: ballot by " + bobsNode);
     }
 
     private void recordDoubleBookings(int r, int w) {
