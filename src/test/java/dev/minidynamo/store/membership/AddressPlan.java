@@ -51,6 +51,12 @@ public final class AddressPlan {
     private static final long PATIENCE_MILLIS = seconds(90);
     private static final long POLL_MILLIS = 500;
 
+    /**
+     * A real process is away for longer than one heartbeat, so its peers notice the restart, and
+     * send it their rings. A member without a file learns their addresses only in this way.
+     */
+    private static final long BOOT_MILLIS = 700;
+
     /** A node that has just started may refuse writes for this long. */
     private static final long START_MILLIS = seconds(3);
 
@@ -293,6 +299,8 @@ public final class AddressPlan {
         if (machine.hasFile()) {
             machine.startWithFile(file);
         } else {
+            machine.stop();
+            story.waitFor(BOOT_MILLIS);
             machine.restart();
         }
     }
