@@ -137,6 +137,14 @@ public final class MemberAddresses implements PeerRoutes {
         peer(from).otherSilentTicks = 0;
     }
 
+    /**
+     * Records the claim of a process that keeps calling from elsewhere. A process may name its
+     * address only once, and the later claim of a machine that has stopped since must not hide it.
+     */
+    void renewClaim(Member claim) {
+        peer(claim.id()).claim = claim;
+    }
+
     /** Returns a peer's own entry in a ring that it has sent, if that is a ring of this cluster. */
     @Nullable Member claimIn(NodeId from, Membership theirs) {
         return isOfThisCluster(theirs) && theirs.contains(from)

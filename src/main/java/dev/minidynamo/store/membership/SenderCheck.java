@@ -120,6 +120,7 @@ public final class SenderCheck {
         if (addresses.reaches(claim)) {
             return Origin.MEMBER;
         }
+        addresses.renewClaim(claim);
         if (before == null) {
             askForRing.accept(
                     sender); // The reply shows whether both addresses lead to one machine.

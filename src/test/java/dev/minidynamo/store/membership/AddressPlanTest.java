@@ -17,10 +17,14 @@ import java.util.stream.LongStream;
 @Execution(ExecutionMode.CONCURRENT)
 class AddressPlanTest {
 
+    private static final long SWAP_BESIDE_A_REPLACED_MACHINE = 161_100_009;
+
     static LongStream seeds() {
         Long chosen = Long.getLong("dynamo.addresses.seed");
         return chosen == null
-                ? LongStream.rangeClosed(1, Boolean.getBoolean("thorough") ? 200 : 20)
+                ? LongStream.concat(
+                        LongStream.of(SWAP_BESIDE_A_REPLACED_MACHINE),
+                        LongStream.rangeClosed(1, Boolean.getBoolean("thorough") ? 200 : 20))
                 : LongStream.of(chosen);
     }
 
