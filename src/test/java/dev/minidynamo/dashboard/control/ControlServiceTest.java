@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
@@ -11,6 +12,8 @@ import static org.mockito.Mockito.when;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
@@ -80,5 +83,24 @@ class ControlServiceTest {
 
         verify(node).act(NodeProcessControl.Action.RESTART);
         verify(supervisor, never()).remove(any());
+    }
+
+    @Test
+    void aNodeThatWasKilledBeforeItJoinedLetsOthersJoin() {
+        show(ProcessState.UP, NodeCondition.STARTING, "n1");
+        assertThatThrownBy(control::requireJoinPossible).hasMessageContaining("n2 is starting");
+
+        show(ProcessState.KILLED, NodeCondition.DOWN, "n1", "n2");
+        assertThatThrownBy(control::requireJoinPossible).hasMessageContaining("n2 is down");
+
+        show(ProcessState.KILLED, NodeCondition.DOWN, "n1");
+        assertThatCode(control::requireJoinPossible).doesNotThrowAnyException();
+    }
+
+    private void show(ProcessState state, NodeCondition condition, String... members) {
+        nodeIs(state);
+        NodeSnapshot n2 =
+                new NodeSnapshot(node.view(), condition, 0, NodeSnapshot.LastReport.NOTHING);
+        snapshot = new ClusterSnapshot(0, withMembers(members).ring(), List.of(n2), List.of());
     }
 }
