@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The sentences are those of version 1.4.0. */
 class IgnoredSettingsTest {
 
-    private static String ignoring(String ofFile, String ofCluster) {
+    static String ignoring(String ofFile, String ofCluster) {
         return "nodes.json names %s, and the cluster has %s. The cluster keeps its settings, because a node has joined or left it. To change them, export the keys, start all nodes with this file and empty data folders, and import the keys."
                 .formatted(ofFile, ofCluster);
     }

@@ -29,13 +29,28 @@ class StatusVersionsTest extends CommandLineFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {NodeProblem.OLD_RELEASE, NodeProblem.REPLACEMENT})
+    @ValueSource(
+            strings = {
+                NodeProblem.OLD_RELEASE,
+                NodeProblem.REPLACEMENT,
+                NodeProblem.LISTED_ADDRESS,
+                NodeProblem.UNREACHED
+            })
     void aProblemThatAnotherMemberCausesIsPrinted(String subject) throws IOException {
         status(
                 "\"problems\": [{\"subject\": \"%s\", \"text\": \"Look at n1.\"}],"
                         .formatted(subject));
 
         assertThat(out.toString()).containsOnlyOnce("Look at n1.");
+    }
+
+    @Test
+    void anIgnoredSettingThatTheUpgradeAppliesIsNamed() throws IOException {
+        status(
+                "\"nodesFileDifference\": \"%s\","
+                        .formatted(IgnoredSettingsTest.ignoring("n=2", "n=3")));
+
+        assertThat(out.toString()).contains("The upgrade changes the cluster from n=3 to n=2");
     }
 
     @Tag("slow")

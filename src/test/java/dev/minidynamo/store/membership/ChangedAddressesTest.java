@@ -98,4 +98,30 @@ class ChangedAddressesTest {
 
         assertThat(n4.problems()).noneMatch(text -> text.contains("No member reaches"));
     }
+
+    @Test
+    void aNodeThatOnlyOneMemberMissesIsNotToldThatNoneReachesIt() {
+        n4.stop();
+        n4.moveTo("other:1");
+        n4.startWithFile(n1, n2, n3, n4);
+        n1.startWithFile(n1, n2, n3, n4);
+        Machine former = story.machineOf("n4");
+        n2.startWithFile(n1, n2, n3, former);
+        story.waitFor(seconds(25));
+
+        assertThat(n2.uses(n4)).isFalse();
+        assertThat(n4.problems()).noneMatch(text -> text.contains("No member reaches"));
+    }
+
+    @Test
+    void aReplacedMachineIsNoProblemOfTheFileWhileTheNewOneAnswers() {
+        n3.stop();
+        Machine newN3 = story.machineOf("n3");
+        Stream.of(n1, n2, newN3).forEach(node -> node.startWithFile(n1, n2, newN3));
+        story.waitFor(seconds(10));
+        n3.restart();
+        story.waitFor(seconds(10));
+
+        assertThat(n1.problems()).noneMatch(text -> text.contains("n3 does not answer"));
+    }
 }

@@ -46,4 +46,11 @@ class MembershipTest {
         ClusterConfig file = new ClusterConfig("demo", saved.config().nodes(), 8, 2, 1, 1);
         assertThat(saved.updatedBy(file)).isEqualTo(saved);
     }
+
+    @Test
+    void aMoveToATakenAddressDoesNotHoldBackOtherMoves() {
+        Member moved = member("n3", "c:1");
+        assertThat(saved.withMoves(List.of(member("n2", "a:1"), moved)).config().nodes())
+                .containsExactly(first, member("n2", "localhost:2"), moved);
+    }
 }
