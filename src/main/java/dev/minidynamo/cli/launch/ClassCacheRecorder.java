@@ -129,7 +129,8 @@ public final class ClassCacheRecorder {
                                 jar, file -> report.accept("Recording profiles into " + file));
         report.accept(
                 recorded
-                        ? "The profiles are recorded. Nodes use them from their next start."
+                        ? "The profiles are recorded. From now on, a cluster or an agent starts its"
+                              + " nodes with them."
                         : "Nothing was recorded, because the profiles exist already.");
     }
 
@@ -146,7 +147,9 @@ public final class ClassCacheRecorder {
                                 jar.resolveSibling("training.lock"),
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
-                FileLock _ = lock.lock()) {
+                FileLock _ = acquire(lock)) {
+            // An interrupted training leaves its folder behind, and no other training may follow.
+            FileSystemUtils.deleteRecursively(jar.resolveSibling("training"));
             JvmClassCache.deleteObsolete(jar);
             for (JvmClassCache existing : JvmClassCache.withAtLeast(jar, content)) {
                 if (existing.isUsable()) {
@@ -161,10 +164,17 @@ public final class ClassCacheRecorder {
         }
     }
 
+    private FileLock acquire(FileChannel lock) throws IOException {
+        FileLock free = lock.tryLock();
+        if (free != null) {
+            return free;
+        }
+        progress.accept("Waiting for another process that records a cache of this program.");
+        return lock.lock();
+    }
+
     private void record(JvmClassCache cache) throws IOException {
-        Path folder = cache.file().resolveSibling("training");
-        FileSystemUtils.deleteRecursively(folder); // an interrupted training leaves it behind
-        Files.createDirectory(folder);
+        Path folder = Files.createDirectory(cache.file().resolveSibling("training"));
         try {
             String jar = cache.jar().toString();
             run(

@@ -52,7 +52,7 @@ record JvmClassCache(Path jar, Path file) {
     }
 
     /** Returns the end of the names of caches for the Java that is in this folder now. */
-    private static String suffixFor(String javaHome) {
+    static String suffixFor(String javaHome) {
         int build =
                 Objects.hash(
                         javaHome,

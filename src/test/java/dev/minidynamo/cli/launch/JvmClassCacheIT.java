@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -258,6 +259,35 @@ class JvmClassCacheIT {
             command.terminate();
         }
         await().atMost(TIMEOUT).until(() -> training.info().command().isEmpty());
+    }
+
+    @Test
+    void theCommandSaysThatItWaitsForAnotherRecording(@TempDir Path folder) throws IOException {
+        Path program;
+        try (ProgramUnpacker files = ProgramUnpacker.read(RealProcess.jar().toString())) {
+            program = UnpackedProgramCache.open(folder.resolve("mini-dynamo")).unpack(files);
+        }
+        Path log = folder.resolve("log");
+        try (FileChannel other =
+                        FileChannel.open(
+                                program.resolve("training.lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE);
+                FileLock _ = other.lock()) {
+            RealProcess command =
+                    RealProcess.start(
+                            List.of(),
+                            List.of("start-cache"),
+                            Map.of("XDG_CACHE_HOME", folder.toString()),
+                            log);
+            try {
+                await().atMost(TIMEOUT)
+                        .untilAsserted(() ->
+                                assertThat(log).content().contains("Waiting for another process"));
+            } finally {
+                command.terminate();
+            }
+        }
     }
 
     @Test

@@ -34,6 +34,14 @@ class NodeCommandLineTest {
                 .contains("-XX:MaxNewSize=" + (mebibytes << 20), "-Xms" + (3 * mebibytes << 20));
     }
 
+    /** If an option is given twice, Java obeys the last one. */
+    @Test
+    void theFirstHeapOfANodeOverridesThatOfTheFixedOptions() {
+        assertThat(NodeCommandLine.jvmFlags("256m", 2))
+                .filteredOn(flag -> flag.startsWith("-Xms"))
+                .endsWith("-Xms" + (96 << 20));
+    }
+
     @Test
     void flagsKeepTheirQuotesOnTheWayToANode() {
         List<String> flags =
