@@ -125,6 +125,6 @@ function tally(film, event, start, key) {
   const hidden = film.events[event].states.flatMap((state) => hiddenCells(film, film.states[state], key));
   const { writer } = hidden.find(({ ballot }) => ballot === number);
   const proposals = hidden.filter((cell) => !cell.ballot && cell.writer === writer).length;
-  if (proposals > 0) return [`${nodes(proposals)} the proposal of ballot ${number} (${w} needed)`, "A proposal is chosen if its ballot is then still the highest."];
+  if (proposals > 0) return [`${nodes(proposals)} the proposal of ballot ${number} (${w} needed)`, "The seat changes once the proposer finds no higher ballot."];
   return [`${nodes(holders)} accepted ballot ${number} (${w} needed)`, PROMISE];
 }

@@ -68,8 +68,7 @@ final class DurabilityScenario implements Scenario.Script {
             clients.close();
         }
         keys.showRequests(
-                "Put " + tried + " more keys through all nodes",
-                acknowledged.size() + " acknowledged");
+                "Put more keys until the nodes die", acknowledged.size() + " acknowledged");
         operations.evidence(
                 acknowledged.size() + " of " + tried + " writes were acknowledged before the kill");
     }

@@ -48,7 +48,7 @@ final class GrayFailureScenario implements Scenario.Script {
                         this::measureUsual),
                 new ScenarioStep(
                         "Pause " + victim + " (SIGSTOP), and keep writing",
-                        victim + " turns grey. Its process is alive, but answers nothing.",
+                        victim + " is marked “paused”. Its process is alive, but answers nothing.",
                         this::pause),
                 new ScenarioStep(
                         "Write new values, and measure again",
@@ -84,6 +84,7 @@ final class GrayFailureScenario implements Scenario.Script {
         long start = System.currentTimeMillis();
         cluster.node(victim).act(Action.PAUSE);
         medianOfWrites();
+        keys.showRequests(describeWrites("right after the pause"), "all stored");
         cluster.await(
                 writer + " to suspect " + victim, () -> cluster.report(writer).suspects(victim));
         operations.evidence(

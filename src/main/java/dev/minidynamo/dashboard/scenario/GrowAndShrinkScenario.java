@@ -46,7 +46,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                         this::grow),
                 new ScenarioStep(
                         "Remove the new node again",
-                        "The node disappears, and its keys return to their former owners.",
+                        "The node disappears. The former owners get its keys back by anti-entropy.",
                         this::shrink),
                 new ScenarioStep(
                         "Stop the client, and check its requests",

@@ -49,7 +49,7 @@ final class HandoffScenario implements Scenario.Script {
                     new ScenarioStep(
                             "Add a node, so that each key has a fallback",
                             "A new node appears. For each key, one node is now not an owner. That"
-                                + " node is the key's fallback.",
+                                    + " node is the key's fallback.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
@@ -63,8 +63,8 @@ final class HandoffScenario implements Scenario.Script {
                         "Write a new value for each key",
                         (withFallback
                                         ? "The copies on %1$s become old. The fallback, which is"
-                                              + " not an owner, stands in for %1$s. It keeps each"
-                                              + " write as a hint: a yellow tag."
+                                                + " not an owner, stands in for %1$s. It keeps each"
+                                                + " write as a hint: a yellow tag."
                                         : "The copies on %1$s become old. Each yellow tag is a"
                                               + " hint: a write that another node keeps for %1$s.")
                                 .formatted(victim),
@@ -141,8 +141,6 @@ final class HandoffScenario implements Scenario.Script {
     public String result() {
         return "All %d writes succeeded while %s was down. %s kept %d hints through a kill, and delivered them within %s once it could reach %s."
                         .formatted(KEYS, victim, keeper, hints, duration(deliveryMillis), victim)
-                + (addedNode.isEmpty()
-                        ? ""
-                        : " Afterwards, " + addedNode + " left and handed over its keys.");
+                + (addedNode.isEmpty() ? "" : " " + addedNode + " was added only for this run.");
     }
 }

@@ -256,8 +256,12 @@ final class ScenarioKeySet {
                         key + " was lost."));
     }
 
-    /** Reads every key through every node; returns the number of reads. */
-    int checkAllDeleted() {
+    /**
+     * Reads every key through every node; returns the number of reads.
+     *
+     * @param occasion such as "again". The pages show equal requests in a row only once
+     */
+    int checkAllDeleted(String occasion) {
         int reads = 0;
         for (String node : cluster.nodes()) {
             for (String key : all()) {
@@ -266,7 +270,7 @@ final class ScenarioKeySet {
                 reads++;
             }
         }
-        showRequests("Get " + numbers.size() + " keys through each node", "none found");
+        showRequests("Get " + numbers.size() + " keys through each node " + occasion, "none found");
         operations.evidence("none of " + reads + " reads returned a value");
         return reads;
     }

@@ -57,7 +57,7 @@ final class TombstoneScenario implements Scenario.Script {
 
     private void restart() throws InterruptedException {
         operations.start(victim);
-        reads += keys.checkAllDeleted();
+        reads += keys.checkAllDeleted("at once");
     }
 
     private void compare() throws InterruptedException {
@@ -79,13 +79,13 @@ final class TombstoneScenario implements Scenario.Script {
     }
 
     private void readAgain() {
-        reads += keys.checkAllDeleted();
+        reads += keys.checkAllDeleted("again");
         operations.check(keys.onAllOwners(writer), "A replica no longer holds the delete.");
     }
 
     @Override
     public String result() {
-        return "%s came back with %d deleted values on its disk. None of %d reads returned one, and every owner now has the tombstones."
+        return "%s came back with %d old values on its disk. None of %d reads returned one, and every owner now has the tombstones."
                 .formatted(victim, KEYS, reads);
     }
 }

@@ -101,8 +101,8 @@ final class LastSeatLesson {
      */
     private static void bookOnDifferentNodes(LessonScript script) {
         script.step(
-                "They start again, and {2} is cut off. What if each node took a name only while its"
-                        + " own copy is free? Every such check would pass here, yet the copies"
+                "They read again, and then {2} is cut off. What if each node took a name only while"
+                        + " its own copy is free? Every such check would pass here, yet the copies"
                         + " differ.");
         beginRace(script, "If each node checked its own copy");
         script.recorder.showHints(false);
@@ -116,9 +116,8 @@ final class LastSeatLesson {
         script.dropHints(THIRD);
 
         script.step(
-                "Bob's name reached only one node, but it is newer, so read repair spreads it over"
-                        + " Ann's. The nodes must agree on one name before any of them changes the"
-                        + " seat.");
+                "Bob's name is newer, so read repair spreads it over Ann's. Repairs skip the check."
+                        + " The nodes must agree on one name before any of them changes the seat.");
         script.askVisitor(
                 "Two nodes have Ann, and one has Bob, who wrote later. Which name stays when the"
                         + " links work again?",
@@ -171,8 +170,8 @@ final class LastSeatLesson {
     private static void delayAnnsBallot(LessonScript script) {
         script.step(
                 "They start again. Ann's ballot 2 is slow, so ballot 3 overtakes it and chooses"
-                    + " Bob. The nodes refuse the late ballot 2, because it is lower. Ann gets"
-                    + " 412.");
+                        + " Bob. Two nodes refuse the late ballot 2, because it is lower. Ann gets"
+                        + " 412.");
         beginRace(script, "With a condition, and a ballot that comes late");
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
         script.await(() -> script.sends(ANN, "ballot?")); // its next messages store the ballot
@@ -205,7 +204,7 @@ final class LastSeatLesson {
         if (script.conditionsNeedAllOwners()) {
             script.step(
                     "These quorums need every node, so Bob is refused until {1} is back. Then {2}"
-                        + " takes over with ballot "
+                            + " takes over with ballot "
                             + ballot
                             + ", and finishes Ann's proposal. Bob gets 412.");
             script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
@@ -216,7 +215,7 @@ final class LastSeatLesson {
                     "{2} takes over with ballot "
                             + ballot
                             + ". It finds Ann's proposal, which may be chosen already, so it"
-                            + " finishes her write. Bob gets 412. Once {1} is back, Ann reads her"
+                            + " chooses Ann too. Bob gets 412. Once {1} is back, Ann reads her"
                             + " name.");
         }
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");

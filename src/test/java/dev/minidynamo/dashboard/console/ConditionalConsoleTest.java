@@ -52,6 +52,12 @@ class ConditionalConsoleTest {
     }
 
     @Test
+    void theLineOfAConditionalWriteSaysThatItIsStrict() {
+        assertThat(ticked("put", "seat", "7-n1-3f").unusualOptions(CLUSTER)).isEqualTo("strict");
+        assertThat(ticked("get", "seat", "7-n1-3f").unusualOptions(CLUSTER)).isEmpty();
+    }
+
+    @Test
     void aConditionThatCannotBeSentStopsTheWrite() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ticked("put", "other", "").condition())

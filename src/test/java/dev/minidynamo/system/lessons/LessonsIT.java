@@ -449,6 +449,7 @@ class LessonsIT {
         Page page = open("?lesson=last-seat&step=9");
         page.setViewportSize(1366, 680);
         seen(page.locator("#log[open]")).isVisible();
+        seen(page.locator("#log")).not().containsText("Ann gets no answer"); // the step before
 
         BoundingBox link = page.locator(".real").boundingBox();
         assertThat(link.y + link.height).isLessThanOrEqualTo(page.locator(".turn").boundingBox().y);

@@ -217,7 +217,7 @@ class LiveHtmlTest extends AbstractDashboardTest {
         Document page = ring(new SampleCopies().in(five));
 
         assertThat(page(SampleSnapshots.healthy(3)).select("#quorum").text())
-                .isEqualTo("N = 3 copies per key. A write needs W = 2, a read R = 2.");
+                .isEqualTo("N = 3 copies per key. Default: write W = 2, read R = 2.");
         assertThat(page.select("#key-mark").text()).isEqualTo("example: hello");
         assertThat(page.select("#walk [data-owner]").eachAttr("data-owner"))
                 .isEqualTo(owners.stream().map(NodeId::value).toList());
