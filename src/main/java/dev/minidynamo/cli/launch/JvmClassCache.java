@@ -28,7 +28,7 @@ record JvmClassCache(Path jar, Path file) {
 
     /** What a cache contains. */
     enum Content {
-        /** Halves the work of a node's start, and is recorded quickly. */
+        /** Shortens a node's start, and is recorded quickly. */
         CLASSES,
         /** Also lets a node optimise its busy methods without observing them first. */
         PROFILES
