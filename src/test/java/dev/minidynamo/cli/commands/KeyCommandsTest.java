@@ -218,8 +218,9 @@ class KeyCommandsTest extends CommandLineFixture {
         assertThat(atNode("delete", "--prefix=shop")).isEqualTo(2);
         assertThat(err.toString())
                 .contains(
-                        "9 keys with the prefix \"shop\": shop/ (2 keys), shopping/ (1 key), shops,"
-                                + " shopt, shopu, shopv, and 2 more.");
+                        "9 keys with the prefix \"shop\" from the cluster at http://localhost:",
+                        ": shop/ (2 keys), shopping/ (1 key), shops, shopt, shopu, shopv, and 2"
+                            + " more.");
     }
 
     @ParameterizedTest
