@@ -95,6 +95,9 @@ class ChangedClusterIT {
         awaitRing(ring -> ring.nodes().size() == 2);
         press("nodes/n2/remove");
         awaitRing(ring -> ring.nodes().size() == 1);
+        // Until then, the name n2 is not free for a new node.
+        await().atMost(PATIENCE)
+                .until(() -> folder.read("start1.log").contains("n2 has left the ring and ended"));
 
         start("--config=none", "--port=" + port, "--nodes=2");
         awaitRing(ring -> ring.nodes().size() == 2);
