@@ -130,7 +130,7 @@ public final class ClassCacheRecorder {
         report.accept(
                 recorded
                         ? "The profiles are recorded. From now on, a cluster or an agent starts its"
-                              + " nodes with them."
+                                + " nodes with them."
                         : "Nothing was recorded, because the profiles exist already.");
     }
 
