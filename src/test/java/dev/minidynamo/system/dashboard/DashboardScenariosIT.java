@@ -213,9 +213,9 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(page.locator(".exchange").last()).containsText("412 condition failed");
         seen(page.locator("#nodes-title .key-name")).hasText("seat-2");
         assertThat(violations(page)).isEmpty();
-        page.getByText("Next step").click();
+        page.locator("#next-step").click();
         seen(page.locator("[data-side-by-side] .copy")).hasText(new String[] {"Bob", "Ann"});
-        page.getByText("Finish").click();
+        page.locator("button:text-is('Finish')").click();
         seen(page.locator("#scenario-step")).containsText("Passed: Without a condition");
     }
 
