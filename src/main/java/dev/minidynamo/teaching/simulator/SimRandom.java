@@ -26,6 +26,16 @@ public final class SimRandom implements RandomGenerator {
         return (int) Math.floorMod(nextLong() >>> 16, (long) bound);
     }
 
+    /** Does what the JDK's default does. The default in browsers draws more numbers. */
+    @Override
+    public void nextBytes(byte[] bytes) {
+        long word = 0;
+        for (int i = 0; i < bytes.length; i++) {
+            word = i % Long.BYTES == 0 ? nextLong() : word >>> Byte.SIZE;
+            bytes[i] = (byte) word;
+        }
+    }
+
     /** Returns a new generator. Drawing numbers from it does not change the numbers of this one. */
     public SimRandom split() {
         return new SimRandom(nextLong());
