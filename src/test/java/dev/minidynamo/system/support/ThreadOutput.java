@@ -41,7 +41,12 @@ public final class ThreadOutput extends PrintStream {
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
             OutputStream own = TARGET.get();
-            (own == null ? others : own).write(bytes, from, length);
+            try {
+                (own == null ? others : own).write(bytes, from, length);
+            } catch (IOException closed) {
+                // A thread has outlived its program. All programs share this stream, and a command
+                // would take the error for a closed pipe of its own.
+            }
         }
     }
 }
