@@ -26,7 +26,7 @@ public final class SimRandom implements RandomGenerator {
         return (int) Math.floorMod(nextLong() >>> 16, (long) bound);
     }
 
-    /** Does what the JDK's default does. The default in browsers draws more numbers. */
+    /** Does what the JDK's default does. The default in browsers draws other numbers. */
     @Override
     public void nextBytes(byte[] bytes) {
         long word = 0;
