@@ -220,7 +220,7 @@ class KeyCommandsTest extends CommandLineFixture {
                 .contains(
                         "9 keys with the prefix \"shop\" from the cluster at http://localhost:",
                         ": shop/ (2 keys), shopping/ (1 key), shops, shopt, shopu, shopv, and 2"
-                            + " more.");
+                                + " more.");
     }
 
     @ParameterizedTest
