@@ -1,6 +1,5 @@
 package dev.minidynamo.client;
 
-import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.api.KeyPage;
@@ -12,36 +11,23 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
  * The client for {@code /kv} that the commands and the dashboard use. It sends each request to the
- * first of its servers that answers, and in an older form if that server runs an older release.
+ * first of its servers that answers, in a form that the server knows ({@link ServerCapabilities}).
  * Several threads may use it.
  *
  * <p>Each write has a deadline; see {@link WriteDeadlines}. {@link Failover} repeats failed
  * requests. The methods throw a {@link ClientException} if no server answers.
  */
 public final class KeyClient {
-
-    /** With these, a proxy answers {@code OPTIONS} itself. */
-    private static final Set<Integer> OPTIONS_NOT_PASSED_ON = Set.of(204, 403, 405, 501);
-
-    /** A batch that changes nothing. With a deadline, its answer has the cluster's time. */
-    private static final NodeClient.Body READ_FOR_TIME =
-            NodeClient.Body.of(
-                    "application/x-ndjson", "{\"key\":\"mini-dynamo/time\",\"get\":true}");
-
-    private static final String LATEST_DEADLINE = "99999999999999";
 
     /** The longest page of a list that all releases accept. */
     private static final int MAX_OLD_PAGE_KEYS = 1_000;
@@ -51,9 +37,7 @@ public final class KeyClient {
     private final Duration timeout;
     private final WriteDeadlines deadlines;
     private final ReadGaps gaps = new ReadGaps();
-
-    /** The servers that have been found to run an older release. */
-    private final Set<Server> older = ConcurrentHashMap.newKeySet();
+    private final ServerCapabilities capabilities;
 
     /** Creates a client that repeats no request which a server has answered. */
     public KeyClient(ClientRuntime runtime, Supplier<List<Server>> servers, Duration timeout) {
@@ -74,6 +58,7 @@ public final class KeyClient {
         this.deadlines = new WriteDeadlines(runtime);
         this.failover = new Failover(runtime, servers, timeout, maxAttempts);
         this.timeout = timeout;
+        this.capabilities = new ServerCapabilities(runtime, failover, timeout, deadlines, gaps);
     }
 
     /** Returns a client that asks only one node. */
@@ -95,6 +80,10 @@ public final class KeyClient {
 
     public ReadGaps gaps() {
         return gaps;
+    }
+
+    public ServerCapabilities capabilities() {
+        return capabilities;
     }
 
     // ---- one key
@@ -161,7 +150,7 @@ public final class KeyClient {
                     if (condition != null) {
                         headers.put(condition.name(), condition.value());
                     }
-                    return inKnownForm(
+                    return capabilities.inKnownForm(
                             server,
                             forms,
                             path ->
@@ -176,15 +165,15 @@ public final class KeyClient {
     }
 
     private Attempt read(Server server, List<String> forms) throws IOException {
-        Form get = path -> runtime.send("GET", server.address(), path, null, Map.of(), timeout);
-        return Attempt.of(inKnownForm(server, forms, get), Attempt.Timing.NONE);
+        ServerCapabilities.Form get = path -> runtime.send("GET", server.address(), path, null, Map.of(), timeout);
+        return Attempt.of(capabilities.inKnownForm(server, forms, get), Attempt.Timing.NONE);
     }
 
     /** The request for the time also keeps the write away from a node that is paused. */
     private Attempt write(Server server, long bytes, long allowedMillis, WriteDeadlines.Write write)
             throws IOException {
         if (deadlines.needsTime(server)) {
-            Attempt asked = askForTime(server);
+            Attempt asked = capabilities.askForTime(server);
             if (asked.result() != Attempt.Result.ANSWERED) {
                 return asked;
             }
@@ -212,15 +201,6 @@ public final class KeyClient {
         return json != null && (json.has("replicas") || (!settled && json.has("detail")));
     }
 
-    /**
-     * Whether a failed {@code OPTIONS} request shows that the server does not answer. A closed
-     * connection does not, because a proxy may refuse the method in this way.
-     */
-    static boolean isSilence(IOException failure) {
-        return failure instanceof HttpTimeoutException
-                || WriteDeadlines.isBeforeConnection(failure);
-    }
-
     // ---- many keys
 
     /**
@@ -231,7 +211,7 @@ public final class KeyClient {
      */
     public ServerAnswer list(byte[] prefix, String cursor, int limit, KeyQuery query) {
         return failover.untilDone(server ->
-                completeIfKnown(
+                capabilities.completeIfKnown(
                         server,
                         query,
                         known -> read(server, formsOfList(prefix, cursor, limit, known))));
@@ -254,7 +234,7 @@ public final class KeyClient {
      */
     public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
             throws IOException {
-        return completeIfKnown(server, query, known -> postOnce(server, lines, bytes, known));
+        return capabilities.completeIfKnown(server, query, known -> postOnce(server, lines, bytes, known));
     }
 
     private Attempt postOnce(Server server, byte[] lines, long bytes, KeyQuery query)
@@ -280,133 +260,5 @@ public final class KeyClient {
                                     deadline,
                                     timeout.plusMillis(millis)));
                 });
-    }
-
-    /** Returns the limits of the cluster, or {@link KeyApiDescription#UNKNOWN}. */
-    public KeyApiDescription describe() {
-        ServerAnswer answer = failover.untilDone(this::askForTime);
-        KeyApiDescription description =
-                cartPrefixesIn(answer) == null ? null : answer.as(KeyApiDescription.class);
-        return description != null && description.maxValueBytes() > 0
-                ? description
-                : KeyApiDescription.UNKNOWN;
-    }
-
-    /**
-     * Returns the prefixes of the keys that may be carts, or null if the server runs a release
-     * without batches.
-     */
-    public @Nullable List<String> cartPrefixes() {
-        ServerAnswer answer = failover.untilDone(this::askForTime);
-        if (takesBatches(answer) && cartPrefixesIn(answer) == null) {
-            // The answer to OPTIONS may have been lost, so it is requested once more.
-            answer = failover.untilDone(this::askForTime);
-        }
-        if (!takesBatches(answer)) {
-            if (answer.http().isUnavailable()) {
-                throw isOfNode(answer.http())
-                        ? answer.refusal()
-                        : new ClientException(
-                                ClientException.Kind.UNREACHABLE, answer.refusal().sentence());
-            }
-            if (!String.valueOf(answer.header("Allow")).contains("PUT")) {
-                failover.forgetAnswers();
-            }
-            return null;
-        }
-        return Objects.requireNonNullElse(
-                cartPrefixesIn(answer), KeyApiDescription.UNKNOWN.siblings());
-    }
-
-    /**
-     * The answer also has the {@link KeyApiDescription}, unless a proxy keeps {@code OPTIONS} away.
-     */
-    private Attempt askForTime(Server server) throws IOException {
-        NodeClient.Response answer = null;
-        try {
-            answer = runtime.send("OPTIONS", server.address(), "/kv", null, Map.of(), timeout);
-        } catch (IOException e) {
-            if (isSilence(e)) {
-                throw e;
-            }
-        }
-        if (answer == null || OPTIONS_NOT_PASSED_ON.contains(answer.status())) {
-            answer =
-                    runtime.send(
-                            "POST",
-                            server.address(),
-                            "/kv?r=1",
-                            READ_FOR_TIME,
-                            Map.of(KeyHeaders.DEADLINE, LATEST_DEADLINE),
-                            timeout);
-        }
-        Attempt attempt = Attempt.of(new ServerAnswer(server, answer), Attempt.Timing.NONE);
-        if (answer.isUnavailable() && answer.header(KeyHeaders.TIME) == null) {
-            return attempt;
-        }
-        deadlines.record(server, answer);
-        return attempt.as(Attempt.Result.ANSWERED);
-    }
-
-    private static @Nullable List<String> cartPrefixesIn(ServerAnswer answer) {
-        return answer.ok() ? AnswerReader.cartPrefixes(answer.http().bytes()) : null;
-    }
-
-    // ---- older releases
-
-    private static boolean takesBatches(ServerAnswer time) {
-        return time.header(KeyHeaders.TIME) != null || cartPrefixesIn(time) != null;
-    }
-
-    private interface QuerySender {
-        Attempt send(KeyQuery query) throws IOException;
-    }
-
-    /**
-     * Leaves out the parameter {@code complete} if a server refuses the request only because of it.
-     */
-    private Attempt completeIfKnown(Server server, KeyQuery query, QuerySender sender)
-            throws IOException {
-        Attempt first = sender.send(gaps.isOlder(server) ? query.withoutComplete() : query);
-        if (!query.isComplete() || gaps.isOlder(server) || !isBadRequest(first)) {
-            return first;
-        }
-        Attempt second = sender.send(query.withoutComplete());
-        if (second.answer() != null && !isBadRequest(second)) {
-            gaps.addOlderServer(server);
-        }
-        return second;
-    }
-
-    private static boolean isBadRequest(Attempt attempt) {
-        ServerAnswer answer = attempt.answer();
-        return answer != null && answer.status() == 400;
-    }
-
-    private interface Form {
-        NodeClient.Response send(String path) throws IOException;
-    }
-
-    /**
-     * Sends the first of some paths, which go from the newest form of a request to the oldest. If
-     * the server refuses it and runs an older release, sends the next.
-     */
-    private ServerAnswer inKnownForm(Server server, List<String> paths, Form form)
-            throws IOException {
-        ServerAnswer answer = new ServerAnswer(server, form.send(paths.getFirst()));
-        for (int i = 1; i < paths.size() && answer.status() == 400; i++) {
-            if (!paths.get(i).equals(paths.get(i - 1)) && isOlder(server)) {
-                answer = new ServerAnswer(server, form.send(paths.get(i)), true);
-            }
-        }
-        return answer;
-    }
-
-    private boolean isOlder(Server server) throws IOException {
-        if (!older.contains(server)
-                && !takesBatches(Objects.requireNonNull(askForTime(server).answer()))) {
-            older.add(server);
-        }
-        return older.contains(server);
     }
 }

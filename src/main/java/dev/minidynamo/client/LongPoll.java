@@ -122,7 +122,7 @@ final class LongPoll {
             runtime.send("OPTIONS", server.address(), "/kv", null, Map.of(), limit);
             return false;
         } catch (IOException e) {
-            return KeyClient.isSilence(e);
+            return ServerCapabilities.isSilence(e);
         }
     }
 }

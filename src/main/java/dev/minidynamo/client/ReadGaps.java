@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
@@ -13,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 public final class ReadGaps {
 
     private final Set<String> members = new ConcurrentSkipListSet<>();
-    private final Set<Server> olderServers = ConcurrentHashMap.newKeySet();
+    private volatile boolean olderServerAnswered;
 
     /** Records the field {@code unheard} of an answer. */
     public void addUnheard(@Nullable List<String> unheard) {
@@ -22,12 +21,8 @@ public final class ReadGaps {
         }
     }
 
-    void addOlderServer(Server server) {
-        olderServers.add(server);
-    }
-
-    boolean isOlder(Server server) {
-        return olderServers.contains(server);
+    void addOlderServer() {
+        olderServerAnswered = true;
     }
 
     /** Returns the members that have not answered some request, in order. */
@@ -41,7 +36,7 @@ public final class ReadGaps {
             return String.join(" and ", members)
                     + " did not answer, so writes that no other node has stored were not seen.";
         }
-        return olderServers.isEmpty()
+        return !olderServerAnswered
                 ? ""
                 : "A node of an older version has answered, so writes that have not reached all"
                         + " their owners may not have been seen.";

@@ -54,7 +54,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     public boolean isOfDashboard() {
         String kind = header(ServerHeader.NAME);
         return kind == null
-                ? OldServerGuesses.isDashboard(http)
+                ? ServerCapabilities.isDashboard(http)
                 : kind.equals(ServerHeader.DASHBOARD);
     }
 
@@ -141,7 +141,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
 
     /** Converts an error answer into an exception with its reason. */
     public ClientException refusal() {
-        if (OldServerGuesses.lacksConditions(http)) {
+        if (ServerCapabilities.lacksConditions(http)) {
             return new ClientException(
                     ClientException.Kind.FAILED,
                     server.name()

@@ -69,7 +69,7 @@ final class BatchSender {
 
     private void askForSupport() {
         if (support == Support.UNKNOWN) {
-            List<String> prefixes = client.cartPrefixes();
+            List<String> prefixes = client.capabilities().cartPrefixes();
             cartPrefixes =
                     prefixes == null
                             ? null

@@ -198,7 +198,7 @@ public class PageImport {
 
     private KeyApiDescription limits() {
         try {
-            return keys.patientClient().describe();
+            return keys.patientClient().capabilities().describe();
         } catch (ClientException noNode) {
             return KeyApiDescription.UNKNOWN;
         }
