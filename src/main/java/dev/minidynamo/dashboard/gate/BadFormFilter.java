@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.kv.KeyRoute;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -45,7 +45,7 @@ public final class BadFormFilter implements Filter {
     /** Parses a multipart form now, because later its failure looks like that of a connection. */
     private static boolean hasBrokenParts(HttpServletRequest request) {
         if (!StringUtils.startsWithIgnoreCase(request.getHeader("Content-Type"), "multipart/")
-                || UriKeyParser.isKeyRoute(request.getServletPath())) {
+                || KeyRoute.contains(request.getServletPath())) {
             return false;
         }
         try {

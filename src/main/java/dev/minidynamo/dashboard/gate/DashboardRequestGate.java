@@ -10,6 +10,7 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
@@ -106,6 +107,7 @@ public final class DashboardRequestGate extends RequestGate {
         }
         new RequestBodyReader(
                         request,
+                        RawRequest.headOf(request),
                         limits,
                         buffered -> dispatch(buffered, response, callback),
                         problem -> refuse(problem, request, response, callback))
@@ -135,7 +137,7 @@ public final class DashboardRequestGate extends RequestGate {
 
     private boolean isForKeys(String path) {
         return path.startsWith(contextPath)
-                && UriKeyParser.isKeyRoute(path.substring(contextPath.length()));
+                && KeyRoute.contains(path.substring(contextPath.length()));
     }
 
     /**

@@ -6,9 +6,7 @@ import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.BulkRequestRunner;
-import dev.minidynamo.server.kv.KeyController;
-import dev.minidynamo.server.kv.KeyRequest;
-import dev.minidynamo.server.kv.QueryParameters;
+import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.store.extensions.batches.BatchOperation;
 
 import org.eclipse.jetty.client.ByteBufferRequestContent;
@@ -71,7 +69,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
             List<String> earlierAddresses) {
         super(request);
         this.original = original;
-        long waitMillis = QueryParameters.waitMillisOf(original.method(), original.query());
+        long waitMillis = KeyRoute.waitMillis(original);
         this.waitSeconds =
                 Math.max(
                         0,
@@ -121,7 +119,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
 
     /** Returns the path and query, with the characters encoded that a URI must not contain. */
     String target() {
-        String query = original.query();
+        String query = original.query().raw();
         if (query != null && waits()) {
             query = WAIT.matcher(query).replaceFirst("wait=" + waitSeconds);
         }
@@ -144,14 +142,14 @@ final class KeyProxyAttempt extends Request.Wrapper {
 
     /** Whether the client has asked to wait for a change. */
     boolean waits() {
-        return QueryParameters.waitMillisOf(original.method(), original.query()) > 0;
+        return KeyRoute.waitMillis(original) > 0;
     }
 
     long maxSilenceMillis() {
-        long timeoutMillis = QueryParameters.timeoutMillisOf(original.query());
-        if (KeyController.isBatch(original.method(), original.path(), original.query())) {
+        long timeoutMillis = KeyRoute.timeoutMillis(original);
+        if (KeyRoute.isBatch(original)) {
             timeoutMillis += BulkRequestRunner.MAX_WAIT_MILLIS + BatchOperation.MAX_MILLIS;
-        } else if (!KeyRequest.matches(original)) {
+        } else if (!KeyRoute.isForOneKey(original)) {
             timeoutMillis *= STEPS_OF_A_LIST;
         }
         return TimeUnit.SECONDS.toMillis(waitSeconds) + timeoutMillis + GRACE_MILLIS;

@@ -6,8 +6,7 @@ import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyController;
-import dev.minidynamo.server.kv.KeyRequest;
+import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.store.model.Key;
 
 import org.eclipse.jetty.client.DuplexConnectionPool;
@@ -176,7 +175,7 @@ public final class KeyProxyHandler extends ProxyHandler {
             }
             access.checkRequestForKeys(original);
             // Jetty's client would send put as PUT.
-            KeyController.checkMethod(original.method(), original.path(), original.query());
+            KeyRoute.checkMethod(original);
             List<NodeProcessView> candidates = nodes.get();
             if (candidates.isEmpty()) {
                 throw unavailable(null);
@@ -185,7 +184,7 @@ public final class KeyProxyHandler extends ProxyHandler {
             if (attempt.waits()) {
                 takeWaitingPlace(request);
             }
-            Key key = KeyRequest.keyOfConditionalWrite(original);
+            Key key = KeyRoute.keyOfConditionalWrite(original);
             if (key != null) {
                 countConditionalWrite(request, key);
             }

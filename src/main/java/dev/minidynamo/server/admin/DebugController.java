@@ -10,7 +10,6 @@ import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.ExplainResponseBuilder;
-import dev.minidynamo.server.kv.QueryParameters;
 import dev.minidynamo.server.kv.UriKeyParser;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
@@ -168,7 +167,7 @@ final class DebugController {
 
     @GetMapping("/explain")
     ResponseEntity<KeyReplicasReport> explainParameter(RawRequest request) {
-        byte[] key = new QueryParameters(request.query(), List.of("key")).bytes("key");
+        byte[] key = request.query().accept(List.of("key")).bytes("key");
         if (key == null) {
             throw ProblemException.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");

@@ -2,11 +2,10 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRequest;
+import dev.minidynamo.server.kv.KeyRoute;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.springframework.util.StringUtils;
@@ -26,21 +25,17 @@ public final class BufferedRequest extends Request.Wrapper {
     private Content.Chunk unread;
     private boolean hidesFailures;
 
-    BufferedRequest(Request request, byte[] body, HttpBodyMemoryBudget.Reservation reservation) {
+    BufferedRequest(Request request, RawRequest head, byte[] body, HttpBodyMemoryBudget.Reservation reservation) {
         super(request);
         this.reservation = reservation;
         this.unread = Content.Chunk.from(ByteBuffer.wrap(body), true);
-        Request sent = Request.unWrap(request);
-        HttpURI uri = sent.getHttpURI();
-        setRaw(
-                new RawRequest(
-                        sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body));
+        setRaw(new RawRequest(head.method(), head.path(), head.query(), head.headers(), body));
     }
 
     private void setRaw(RawRequest raw) {
         setAttribute(RawRequest.ATTRIBUTE, raw);
         HttpFields sent = getWrapped().getHeaders();
-        headers = KeyRequest.matches(raw) ? forKeys(sent) : forServlets(sent);
+        headers = KeyRoute.isForOneKey(raw) ? forKeys(sent) : forServlets(sent);
     }
 
     /**

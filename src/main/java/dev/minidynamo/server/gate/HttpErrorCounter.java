@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.kv.KeyRoute;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -73,7 +73,7 @@ public final class HttpErrorCounter
     }
 
     private void count(@Nullable String path, String status) {
-        String route = path != null && UriKeyParser.isKeyRoute(path) ? KEYS : OTHER;
+        String route = path != null && KeyRoute.contains(path) ? KEYS : OTHER;
         Labels labels = new Labels(route, STATUSES.contains(status) ? status : OTHER);
         Objects.requireNonNull(counts.get(labels)).increment();
     }

@@ -5,7 +5,8 @@ import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -48,10 +49,10 @@ final class NodeAccessCheck {
     }
 
     /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
-    void check(NodeRoute route, Request request) {
+    void check(NodeRoute route, Request request, RawRequest head) {
         checkPath(route, request.getHttpURI());
         checkClient(route, request);
-        checkMethod(route, request.getMethod(), request.getHttpURI());
+        checkMethod(route, head);
     }
 
     private static void checkPath(NodeRoute route, HttpURI uri) {
@@ -140,11 +141,11 @@ final class NodeAccessCheck {
         }
     }
 
-    private static void checkMethod(NodeRoute route, String method, HttpURI uri) {
+    private static void checkMethod(NodeRoute route, RawRequest request) {
         if (route == NodeRoute.KEYS) {
-            KeyController.checkMethod(method, uri.getPath(), uri.getQuery());
+            KeyRoute.checkMethod(request);
         }
-        if (route == NodeRoute.BATCHES && !method.equals("POST")) {
+        if (route == NodeRoute.BATCHES && !request.method().equals("POST")) {
             throw new ProblemException(405, "batches must be sent with POST")
                     .header("Allow", "POST");
         }

@@ -8,14 +8,13 @@ import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.server.kv.KeyService;
-import dev.minidynamo.server.kv.QueryParameters;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -121,6 +120,7 @@ public final class NodeRequestGate extends RequestGate {
         private final Request request;
         private final Response response;
         private final Callback callback;
+        private final RawRequest head;
         private final NodeRoute route;
         private final boolean keyBatch;
         private final boolean waits;
@@ -130,16 +130,12 @@ public final class NodeRequestGate extends RequestGate {
             this.request = request;
             this.response = response;
             this.callback = callback;
-            this.route = actuatorPaths.routeOf(request.getHttpURI().getPath());
+            this.head = RawRequest.headOf(request);
+            this.route = actuatorPaths.routeOf(head.path());
             boolean upload =
                     route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
-            HttpURI uri = request.getHttpURI();
-            this.keyBatch =
-                    KeyController.isBatch(request.getMethod(), uri.getPath(), uri.getQuery());
-            this.waits =
-                    route == NodeRoute.KEYS
-                            && QueryParameters.waitMillisOf(request.getMethod(), uri.getQuery())
-                                    > 0;
+            this.keyBatch = KeyRoute.isBatch(head);
+            this.waits = route == NodeRoute.KEYS && KeyRoute.waitMillis(head) > 0;
             RouteLimits usual = upload ? uploadLimits : Objects.requireNonNull(limits.get(route));
             this.routeLimits = keyBatch ? keyBatchLimits : usual;
         }
@@ -148,7 +144,7 @@ public final class NodeRequestGate extends RequestGate {
             addHeaders();
             try {
                 // Jetty can be set to replace the Host header by a forwarded one.
-                accessCheck.check(route, Request.unWrap(request));
+                accessCheck.check(route, Request.unWrap(request), head);
                 checkHeaders(request);
             } catch (ProblemException problem) {
                 refuse(problem);
@@ -157,7 +153,7 @@ public final class NodeRequestGate extends RequestGate {
             if (route == NodeRoute.KEYS && keyService.isOverloaded()) {
                 refuse(overloaded());
             } else {
-                new RequestBodyReader(request, routeLimits.body(), this::dispatch, this::refuse)
+                new RequestBodyReader(request, head, routeLimits.body(), this::dispatch, this::refuse)
                         .run();
             }
         }
@@ -238,7 +234,7 @@ public final class NodeRequestGate extends RequestGate {
 
         private ProblemException overloaded() {
             return route == NodeRoute.KEYS
-                    ? keyService.overloaded(request.getMethod(), request.getHttpURI().getQuery())
+                    ? keyService.overloaded(head)
                     : ProblemException.retryLater(
                             "the bodies of other requests or responses use all memory");
         }

@@ -2,6 +2,7 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
@@ -21,6 +22,7 @@ public final class RequestBodyReader implements Invocable.Task {
     private static final byte[] EMPTY = {};
 
     private final Request request;
+    private final RawRequest head;
     private final BodyLimits limits;
     private final Consumer<BufferedRequest> onComplete;
     private final Consumer<ProblemException> onRefused;
@@ -38,10 +40,12 @@ public final class RequestBodyReader implements Invocable.Task {
      */
     public RequestBodyReader(
             Request request,
+            RawRequest head,
             BodyLimits limits,
             Consumer<BufferedRequest> onComplete,
             Consumer<ProblemException> onRefused) {
         this.request = request;
+        this.head = head;
         this.limits = limits;
         this.onComplete = onComplete;
         this.onRefused = onRefused;
@@ -63,7 +67,7 @@ public final class RequestBodyReader implements Invocable.Task {
         if (ended) {
             cancelDeadline();
             byte[] body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-            onComplete.accept(new BufferedRequest(request, body, reservation));
+            onComplete.accept(new BufferedRequest(request, head, body, reservation));
         } else {
             awaitMore();
         }

@@ -1,9 +1,13 @@
 package dev.minidynamo.server.http;
 
+import dev.minidynamo.server.kv.QueryParameters;
+
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.eclipse.jetty.http.HttpFields;
-import org.jspecify.annotations.Nullable;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.BufferUtil;
 
 import java.io.IOException;
 import java.util.Collections;
@@ -13,13 +17,20 @@ import java.util.Collections;
  * request or read its body as a form; neither changes this record.
  *
  * @param path the path, not decoded and not normalised
- * @param query the query, not decoded
  */
 public record RawRequest(
-        String method, String path, @Nullable String query, HttpFields headers, byte[] body) {
+        String method, String path, QueryParameters query, HttpFields headers, byte[] body) {
 
     /** The request attribute in which the gate passes this record to the servlets. */
     public static final String ATTRIBUTE = RawRequest.class.getName();
+
+    /** Returns a request that has reached a gate, without its body. */
+    public static RawRequest headOf(Request request) {
+        Request sent = Request.unWrap(request);
+        HttpURI uri = sent.getHttpURI();
+        QueryParameters query = new QueryParameters(uri.getQuery());
+        return new RawRequest(sent.getMethod(), uri.getPath(), query, sent.getHeaders(), BufferUtil.EMPTY_BYTES);
+    }
 
     /** Returns what the gate has read. Without a gate, as with MockMvc, reads the request. */
     public static RawRequest of(HttpServletRequest request) throws IOException {
@@ -33,8 +44,12 @@ public record RawRequest(
         return new RawRequest(
                 request.getMethod(),
                 request.getRequestURI(),
-                request.getQueryString(),
+                new QueryParameters(request.getQueryString()),
                 headers,
                 request.getInputStream().readAllBytes());
+    }
+
+    public boolean reads() {
+        return method.equals("GET") || method.equals("HEAD");
     }
 }

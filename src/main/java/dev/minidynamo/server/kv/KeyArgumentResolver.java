@@ -42,7 +42,7 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
             throws IOException {
         RawRequest request = RawRequest.of((HttpServletRequest) webRequest.getNativeRequest());
         boolean raw = parameter.getParameterType() == RawRequest.class;
-        if (raw && !KeyController.isBatch(request.method(), request.path(), request.query())) {
+        if (raw && !KeyRoute.isBatch(request)) {
             return request;
         }
         String refusal = ringView.refusal();
@@ -53,7 +53,7 @@ public final class KeyArgumentResolver implements HandlerMethodArgumentResolver 
             return request;
         }
         if (parameter.getParameterType() == KeyController.ReadRequest.class
-                && ListKeysRequest.matches(request)) {
+                && KeyRoute.isForManyKeys(request)) {
             return ListKeysRequest.of(request, ringView, options);
         }
         KeyRequest parsed = KeyRequest.of(request, ringView, options);

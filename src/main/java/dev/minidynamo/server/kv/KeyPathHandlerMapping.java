@@ -28,13 +28,13 @@ public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
     @Override
     protected Set<String> getDirectPaths(RequestMappingInfo route) {
         for (String pattern : route.getPatternValues()) {
-            if (pattern.startsWith(KeyRequest.PATH) && !pattern.equals(KeyController.ANY_KEY)) {
+            if (pattern.startsWith(KeyRoute.PATH) && !pattern.equals(KeyController.ANY_KEY)) {
                 throw new IllegalStateException(
                         pattern + " cannot be a route, because every path below /kv/ names a key.");
             }
         }
         return route.getPatternValues().contains(KeyController.ANY_KEY)
-                ? Set.of(KeyRequest.PATH)
+                ? Set.of(KeyRoute.PATH)
                 : super.getDirectPaths(route);
     }
 
@@ -42,6 +42,6 @@ public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
     protected @Nullable HandlerMethod lookupHandlerMethod(String path, HttpServletRequest request)
             throws Exception {
         return super.lookupHandlerMethod(
-                path.startsWith(KeyRequest.PATH) ? KeyRequest.PATH : path, request);
+                path.startsWith(KeyRoute.PATH) ? KeyRoute.PATH : path, request);
     }
 }

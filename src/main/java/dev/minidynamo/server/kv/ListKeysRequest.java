@@ -19,7 +19,6 @@ import dev.minidynamo.store.protocol.Request.ListKeys;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.stream.IntStream;
 
 /** A request {@code GET /kv?prefix=}, which lists a range of keys, page by page. */
@@ -34,34 +33,8 @@ record ListKeysRequest(
     /** Keeps the answer short for someone who tries the route in a terminal. */
     private static final int DEFAULT_LIMIT = 100;
 
-    static final List<String> PARAMETERS =
-            List.of(
-                    "prefix",
-                    "start",
-                    "end",
-                    "reverse",
-                    "limit",
-                    "cursor",
-                    "values",
-                    "r",
-                    "mode",
-                    "timeout",
-                    "repair",
-                    "complete",
-                    "wait");
-
-    /** Whether a request lists keys, rather than reading one. */
-    static boolean matches(RawRequest request) {
-        return matches(request.path(), request.query());
-    }
-
-    static boolean matches(String path, @Nullable String query) {
-        return path.equals(KeyRequest.PARAMETER_PATH)
-                && (query == null || !(query.startsWith("key=") || query.contains("&key=")));
-    }
-
     static ListKeysRequest of(RawRequest request, LocalNodeRingView ringView, ApiOptions options) {
-        QueryParameters query = new QueryParameters(request.query(), PARAMETERS);
+        QueryParameters query = request.query().accept(KeyRoute.LIST_PARAMETERS);
         byte[] prefix = bound(query, "prefix");
         byte[] end = bound(query, "end");
         KeyRange fromStart = KeyRange.ofPrefix(prefix).from(bound(query, "start"));
@@ -76,7 +49,7 @@ record ListKeysRequest(
                 new OperationOptions(
                                 query.r(ringView.config(mode)),
                                 mode,
-                                query.timeoutMillis(options),
+                                query.timeoutMillis(options.timeouts()),
                                 /* context= */ null,
                                 query.flag("repair", true))
                         .withComplete(query.flag("complete", false)),

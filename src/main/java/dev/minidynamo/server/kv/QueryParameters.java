@@ -10,31 +10,22 @@ import dev.minidynamo.store.model.ClusterConfig;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The parameters of a raw query string, as bytes. A {@code +} is a space, as in an HTML form. The
  * servlet API is not used, because it also looks for parameters in the body of a form. That body is
- * the value to store.
+ * the value to store. A query is parsed once, for its {@link RawRequest}.
  */
 public final class QueryParameters {
 
     /** An operation holds one of the node's limited permits until it ends. */
     private static final int MAX_TIMEOUT_MILLIS = CoordinatorOptions.MAX_TIMEOUT_MILLIS;
-
-    /** The parameters of all requests for {@code /kv}. */
-    private static final List<String> ALL =
-            Stream.of(
-                            KeyRequest.GET_PARAMETERS,
-                            KeyRequest.PUT_PARAMETERS,
-                            ListKeysRequest.PARAMETERS)
-                    .flatMap(List::stream)
-                    .toList();
 
     /** Names for a condition in Consul, etcd, CouchDB and Redis, and other likely guesses. */
     private static final Pattern CONDITION =
@@ -44,42 +35,86 @@ public final class QueryParameters {
             "; a condition is a header: send the ETag of the value in If-Match, or If-None-Match: *"
                     + " to write only if the key has no value";
 
-    private final Map<String, byte[]> parameters = new TreeMap<>();
+    private static final Pattern QUORUM = Pattern.compile("[rw]=\\d{1,4}");
 
-    /**
-     * Parses a query string as it was sent; refuses parameters that are not in {@code accepted}.
-     */
-    public QueryParameters(@Nullable String raw, List<String> accepted) {
-        for (String parameter : (raw == null ? "" : raw).split("&", -1)) {
-            if (!parameter.isEmpty()) {
-                add(parameter, accepted);
+    private final @Nullable String raw;
+    private final String[] sent;
+    private final List<String> names = new ArrayList<>();
+    private final Map<String, byte[]> parameters = new TreeMap<>();
+    private @Nullable ProblemException malformed;
+
+    /** Parses a query string as it was sent. Only {@link #accept} refuses an invalid one. */
+    public QueryParameters(@Nullable String raw) {
+        this.raw = raw;
+        this.sent = (raw == null ? "" : raw).split("&", -1);
+        try {
+            for (String parameter : sent) {
+                if (!parameter.isEmpty()) {
+                    add(parameter);
+                }
             }
+        } catch (ProblemException problem) {
+            malformed = problem;
         }
     }
 
-    private void add(String parameter, List<String> accepted) {
+    private void add(String parameter) {
         String[] parts = parameter.replace('+', ' ').split("=", 2);
         String name = new String(UriKeyParser.decode(parts[0]), StandardCharsets.UTF_8);
-        if (!accepted.contains(name)) {
-            throw ProblemException.badRequest(
-                    "the query parameter \"%s\" is unknown here; the parameters are %s%s"
-                            .formatted(
-                                    ProblemException.excerpt(name),
-                                    accepted,
-                                    CONDITION.matcher(name).matches() ? USE_HEADER : ""));
-        }
-
+        names.add(name);
         if (parameters.put(name, UriKeyParser.decode(parts.length == 1 ? "" : parts[1])) != null) {
             throw ProblemException.badRequest(
                     "the query parameter \"" + name + "\" is given twice; give it only once");
         }
     }
 
+    /** Returns this query; refuses it if it is malformed, or has any other parameter. */
+    public QueryParameters accept(List<String> accepted) {
+        for (String name : names) {
+            if (!accepted.contains(name)) {
+                throw ProblemException.badRequest(
+                        "the query parameter \"%s\" is unknown here; the parameters are %s%s"
+                                .formatted(
+                                        ProblemException.excerpt(name),
+                                        accepted,
+                                        CONDITION.matcher(name).matches() ? USE_HEADER : ""));
+            }
+        }
+        if (malformed != null) {
+            throw malformed;
+        }
+        return this;
+    }
+
+    public @Nullable String raw() {
+        return raw;
+    }
+
+    /** Whether the query has {@code name=}, without percent-encoding. It need not be valid. */
+    boolean has(String name) {
+        for (String parameter : sent) {
+            if (parameter.indexOf('=') == name.length() && parameter.startsWith(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns {@code r} or {@code w} for a refusal, which comes before the query is checked. */
+    public int uncheckedQuorum(String name, int defaultValue) {
+        for (String parameter : sent) {
+            if (parameter.startsWith(name) && QUORUM.matcher(parameter).matches()) {
+                return Integer.parseInt(parameter.substring(2));
+            }
+        }
+        return defaultValue;
+    }
+
     public byte @Nullable [] bytes(String name) {
         return parameters.get(name);
     }
 
-    @Nullable String text(String name) {
+    public @Nullable String text(String name) {
         byte[] value = parameters.get(name);
         return value == null ? null : new String(value, StandardCharsets.UTF_8);
     }
@@ -89,7 +124,7 @@ public final class QueryParameters {
      *
      * @param unit what the number counts, for the error message
      */
-    long number(String name, String unit, long min, long max, long defaultValue) {
+    public long number(String name, String unit, long min, long max, long defaultValue) {
         String text = text(name);
         if (text == null) {
             return defaultValue;
@@ -105,49 +140,16 @@ public final class QueryParameters {
         throw invalid(name, text, "a whole number of " + unit + ", from " + min + " to " + max);
     }
 
-    long timeoutMillis(ApiOptions options) {
-        return number(
-                "timeout",
-                "milliseconds",
-                1,
-                MAX_TIMEOUT_MILLIS,
-                options.timeouts().operationMillis());
+    public long timeoutMillis(ApiOptions.Timeouts defaults) {
+        return number("timeout", "milliseconds", 1, MAX_TIMEOUT_MILLIS, defaults.operationMillis());
     }
 
-    /**
-     * Returns the time that a node may take for a request with this query. If the query is not
-     * valid, a node refuses it at once, and the result is the default.
-     */
-    public static long timeoutMillisOf(@Nullable String raw) {
-        int defaultMillis = ApiOptions.Timeouts.DEFAULT.operationMillis();
-        try {
-            return new QueryParameters(raw, ALL)
-                    .number("timeout", "milliseconds", 1, MAX_TIMEOUT_MILLIS, defaultMillis);
-        } catch (ProblemException invalid) {
-            return defaultMillis;
-        }
-    }
-
-    long waitMillis() {
+    public long waitMillis() {
         return TimeUnit.SECONDS.toMillis(
                 number("wait", "seconds", 0, KeyLimits.MAX_WAIT_SECONDS, 0));
     }
 
-    /** Returns how long a node may hold a request; 0 if it does not wait, or is not valid. */
-    public static long waitMillisOf(String method, @Nullable String raw) {
-        if (raw == null
-                || !raw.contains("wait=")
-                || !(method.equals("GET") || method.equals("HEAD"))) {
-            return 0;
-        }
-        try {
-            return new QueryParameters(raw, ALL).waitMillis();
-        } catch (ProblemException invalid) {
-            return 0;
-        }
-    }
-
-    boolean flag(String name, boolean defaultValue) {
+    public boolean flag(String name, boolean defaultValue) {
         return switch (text(name)) {
             case null -> defaultValue;
             case "false" -> false;
@@ -156,16 +158,16 @@ public final class QueryParameters {
         };
     }
 
-    int r(ClusterConfig config) {
+    public int r(ClusterConfig config) {
         return (int) number("r", "replicas", 1, config.n(), config.r());
     }
 
-    int w(ClusterConfig config) {
+    public int w(ClusterConfig config) {
         return (int) number("w", "replicas", 1, config.n(), config.w());
     }
 
     /** Returns the mode of the request. With {@code repair=false}, it can only be sloppy. */
-    QuorumMode mode(QuorumMode defaultValue) {
+    public QuorumMode mode(QuorumMode defaultValue) {
         boolean repairs = flag("repair", true);
         return switch (text("mode")) {
             case null -> repairs ? defaultValue : QuorumMode.SLOPPY;

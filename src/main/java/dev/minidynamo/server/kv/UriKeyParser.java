@@ -31,11 +31,6 @@ public final class UriKeyParser {
 
     private UriKeyParser() {}
 
-    /** Whether a raw path is {@code /kv} or lies below it. */
-    public static boolean isKeyRoute(String path) {
-        return path.startsWith(KeyRequest.PATH) || path.equals(KeyRequest.PARAMETER_PATH);
-    }
-
     /** Throws 400 if a raw path and query cannot name a key. */
     public static void check(String path, @Nullable String query) {
         if (hasDotSegment(path)) {
