@@ -26,6 +26,9 @@ public final class KeyLimits {
     /** The longest {@code wait} of a read. Proxies and browsers allow a request about this long. */
     public static final int MAX_WAIT_SECONDS = 60;
 
+    /** How long a batch or a long list may wait for a thread before it is refused. */
+    public static final long MAX_QUEUE_MILLIS = 5_000;
+
     private KeyLimits() {}
 
     /** Whether a content type has at most 255 characters of printable ASCII. */

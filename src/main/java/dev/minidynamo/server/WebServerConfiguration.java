@@ -20,13 +20,6 @@ import jakarta.servlet.Filter;
 
 import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
-import org.eclipse.jetty.io.Connection;
-import org.eclipse.jetty.server.Connector;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
@@ -40,7 +33,7 @@ import org.springframework.web.filter.RequestContextFilter;
 import org.springframework.web.filter.ServerHttpObservationFilter;
 
 /**
- * Configures the web server of a node, Jetty, to run on the node's event loop.
+ * Configures the web server of a node, Jetty, with the hooks of the package {@code loop}.
  *
  * <p>A node has Spring Boot's autoconfiguration, but none of its filters, because each request for
  * a key would pay for them. The metric {@code http.server.requests} is therefore off by default.
@@ -57,7 +50,7 @@ class WebServerConfiguration {
     @Bean
     ConnectionLimiter connectionLimiter(Scheduler loop, Clock clock, ApiOptions options) {
         int maxConnections =
-                Math.min(options.limits().maxConnections(), ConnectionLimiter.maxByOpenFiles());
+                Math.min(options.limits().maxConnections(), ApiOptions.Limits.maxByOpenFiles());
         ConnectionLimiter connectionLimiter =
                 new ConnectionLimiter(clock, maxConnections, options.timeouts());
         loop.every(
@@ -112,7 +105,7 @@ class WebServerConfiguration {
             NodeRequestGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
-            factory.setThreadPool(threadPool(loop));
+            factory.setThreadPool(EventLoopConnector.threadPool(loop));
             factory.addConfigurations(
                     new AbstractConfiguration(new AbstractConfiguration.Builder()) {
                         @Override
@@ -122,36 +115,8 @@ class WebServerConfiguration {
                     });
             factory.addServerCustomizers(server -> {
                 gate.install(server);
-                drain.setHttpConfiguration(installConnector(server, loop, connectionLimiter));
+                drain.setHttpConfiguration(EventLoopConnector.install(server, loop, connectionLimiter));
             });
-        };
-    }
-
-    private static HttpConfiguration installConnector(
-            Server server, EventLoop loop, ConnectionLimiter connectionLimiter) {
-        server.setDefaultHandler(null);
-        server.setDynamic(false); // required for non-blocking handlers
-        ServerConnector defaultConnector = (ServerConnector) server.getConnectors()[0];
-        EventLoopConnector connector = new EventLoopConnector(server, defaultConnector, loop);
-        connector.addBean(connectionLimiter);
-        server.setConnectors(new Connector[] {connector});
-        HttpConfiguration http =
-                connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
-        http.setHeaderCacheSize(0); // this cache would take 100 KiB for each connection
-        return http;
-    }
-
-    /** Returns a thread pool that leaves reading the next request to the event loop. */
-    private static QueuedThreadPool threadPool(Scheduler loop) {
-        return new QueuedThreadPool() {
-            @Override
-            public void execute(Runnable job) {
-                if (job instanceof Connection) { // reading never blocks
-                    loop.execute(() -> loop.attempt(job));
-                } else {
-                    super.execute(job);
-                }
-            }
         };
     }
 }

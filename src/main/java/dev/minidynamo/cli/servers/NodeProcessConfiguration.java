@@ -16,6 +16,7 @@ import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
 import dev.minidynamo.server.gate.ActuatorPaths;
+import dev.minidynamo.server.gate.NodeRoute;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
@@ -165,7 +166,7 @@ final class NodeProcessConfiguration {
 
     private static void checkActuator(ConfigurableEnvironment environment) {
         ActuatorPaths paths = ActuatorPaths.of(environment);
-        paths.requireGuardedOnNode();
+        NodeRoute.requireGuarded(paths);
         if (paths.health().equals("/health")) {
             LOG.warn(
                     "/health is a route of the node itself. To reach the health of Actuator, set"

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.gate;
 import dev.minidynamo.server.config.EagerBeans;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.gate.HttpErrorCounter;
-import dev.minidynamo.server.http.ConnectionLimiter;
+import dev.minidynamo.server.http.ApiOptions;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.proxy.ProxyHandler;
@@ -69,7 +69,7 @@ public final class DashboardServerConfiguration
         new DashboardRequestGate(servlets, keyProxy.getIfAvailable(), origins).install(server);
         LowResourceMonitor monitor = new LowResourceMonitor(server);
         monitor.addLowResourceCheck(
-                new TooManyConnections(server, ConnectionLimiter.maxByOpenFiles()));
+                new TooManyConnections(server, ApiOptions.Limits.maxByOpenFiles()));
         monitor.setLowResourcesIdleTimeout(SHORT_IDLE_TIMEOUT_MILLIS);
         monitor.setMaxLowResourcesTime(
                 SHORT_IDLE_TIMEOUT_MILLIS); // applies the short timeout to later clients too

@@ -1,11 +1,11 @@
 package dev.minidynamo.dashboard.proxy;
 
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.BulkRequestRunner;
 import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.store.extensions.batches.BatchOperation;
 
@@ -148,7 +148,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
     long maxSilenceMillis() {
         long timeoutMillis = KeyRoute.timeoutMillis(original);
         if (KeyRoute.isBatch(original)) {
-            timeoutMillis += BulkRequestRunner.MAX_WAIT_MILLIS + BatchOperation.MAX_MILLIS;
+            timeoutMillis += KeyLimits.MAX_QUEUE_MILLIS + BatchOperation.MAX_MILLIS;
         } else if (!KeyRoute.isForOneKey(original)) {
             timeoutMillis *= STEPS_OF_A_LIST;
         }

@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -33,7 +34,7 @@ public abstract class AbstractOpenApiController {
             Map<String, Object> description =
                     new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
             adapt(description);
-            return DebugController.json(description);
+            return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(description);
         }
     }
 

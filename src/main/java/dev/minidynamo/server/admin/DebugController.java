@@ -69,7 +69,7 @@ final class DebugController {
     }
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
-    static <T> ResponseEntity<T> json(T answer) {
+    private static <T> ResponseEntity<T> json(T answer) {
         return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(answer);
     }
 

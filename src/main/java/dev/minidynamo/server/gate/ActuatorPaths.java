@@ -1,7 +1,5 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.config.CommandException;
-
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -56,22 +54,7 @@ public record ActuatorPaths(String base, String health, String info, Set<String>
         return ("/" + path).replaceFirst("^/+", "/").replaceFirst("/$", "");
     }
 
-    /** Returns the route of a path on a node, where the public endpoints may have moved. */
-    NodeRoute routeOf(String path) {
-        NodeRoute route = NodeRoute.of(path);
-        boolean moved =
-                route == NodeRoute.OTHER
-                        && (path.equals(health) || path.equals(info) || probes.contains(path));
-        return moved ? NodeRoute.PUBLIC : route;
-    }
-
-    /** Fails if the endpoints lie below a route of a node that does not ask for the secret. */
-    public void requireGuardedOnNode() {
-        if (NodeRoute.of(base + "/env") != NodeRoute.OTHER) {
-            throw CommandException.invalidValue(
-                    "management.endpoints.web.base-path",
-                    base,
-                    "a path that a node does not use itself");
-        }
+    public boolean isPublic(String path) {
+        return path.equals(health) || path.equals(info) || probes.contains(path);
     }
 }

@@ -70,7 +70,7 @@ public final class BufferedRequest extends Request.Wrapper {
                 : headers;
     }
 
-    static boolean isMultipart(HttpFields headers) {
+    public static boolean isMultipart(HttpFields headers) {
         return StringUtils.startsWithIgnoreCase(headers.get(HttpHeader.CONTENT_TYPE), "multipart/");
     }
 
@@ -100,7 +100,7 @@ public final class BufferedRequest extends Request.Wrapper {
      * Keeps the servlets from being told that the connection has failed. Jetty would then end the
      * request on another thread, while the event loop is still going to write its response.
      */
-    void hideFailures() {
+    public void hideFailures() {
         hidesFailures = true;
     }
 

@@ -17,7 +17,7 @@ import java.util.Arrays;
  * <p>A thread of the web server may wait. So there, a stream of events, a very long body and what
  * another thread writes later are sent while they are written.
  */
-final class BufferingServletResponse extends Response.Wrapper {
+public final class BufferingServletResponse extends Response.Wrapper {
 
     /** The size beyond which a thread that may wait streams the body, to save memory. */
     private static final int MAX_BUFFERED_BYTES = 2 << 20;
@@ -35,7 +35,7 @@ final class BufferingServletResponse extends Response.Wrapper {
     private int length;
 
     /** Must be called on the thread that calls the servlets. */
-    BufferingServletResponse(Request request, Response response, boolean mayWait) {
+    public BufferingServletResponse(Request request, Response response, boolean mayWait) {
         super(request, response);
         this.mayWait = mayWait;
     }
@@ -77,7 +77,7 @@ final class BufferingServletResponse extends Response.Wrapper {
     }
 
     /** Removes and returns what has been written and not sent. */
-    ByteBuffer takeBody() {
+    public ByteBuffer takeBody() {
         ByteBuffer body = ByteBuffer.wrap(bytes, 0, length);
         bytes = BufferUtil.EMPTY_BYTES;
         length = 0;

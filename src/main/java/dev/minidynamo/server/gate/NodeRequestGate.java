@@ -131,7 +131,7 @@ public final class NodeRequestGate extends RequestGate {
             this.response = response;
             this.callback = callback;
             this.head = RawRequest.headOf(request);
-            this.route = actuatorPaths.routeOf(head.path());
+            this.route = NodeRoute.of(head.path(), actuatorPaths);
             boolean upload =
                     route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
             this.keyBatch = KeyRoute.isBatch(head);

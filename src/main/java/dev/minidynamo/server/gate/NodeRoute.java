@@ -1,12 +1,14 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.server.config.CommandException;
+
 import java.util.List;
 
 /**
  * The table of a node's routes. It says which credentials a request needs, and on which thread it
  * is served. A path that is not listed needs the secret.
  */
-enum NodeRoute {
+public enum NodeRoute {
     KEYS(Access.API_TOKEN, Threads.EVENT_LOOP, "/kv", "/kv/*"),
     BATCHES(Access.SECRET, Threads.EVENT_LOOP, "/internal/batch"),
     /** What the dashboard reads. It contains keys and values. */
@@ -65,5 +67,21 @@ enum NodeRoute {
             }
         }
         return OTHER;
+    }
+
+    /** Returns the route of a path on a node, where the public endpoints may have moved. */
+    static NodeRoute of(String path, ActuatorPaths actuator) {
+        NodeRoute route = of(path);
+        return route == OTHER && actuator.isPublic(path) ? PUBLIC : route;
+    }
+
+    /** Fails if the endpoints of Actuator lie below a route that does not ask for the secret. */
+    public static void requireGuarded(ActuatorPaths actuator) {
+        if (of(actuator.base() + "/env") != OTHER) {
+            throw CommandException.invalidValue(
+                    "management.endpoints.web.base-path",
+                    actuator.base(),
+                    "a path that a node does not use itself");
+        }
     }
 }

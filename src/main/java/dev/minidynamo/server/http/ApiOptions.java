@@ -1,9 +1,12 @@
 package dev.minidynamo.server.http;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -37,14 +40,25 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
         /** Leaves room for the peers, a dashboard and some clients with the smallest heap. */
         private static final int MIN_CONNECTIONS = 128;
 
-        /** Bounds the time for which {@link ConnectionLimiter} occupies the event loop. */
+        /** Bounds the time for which {@code ConnectionLimiter} occupies the event loop. */
         private static final int MAX_CONNECTIONS = 8192;
 
         /**
          * Returns how many clients may wait. A quarter of the connections is left to all others.
          */
         public int maxWaiting() {
-            return Math.min(maxConnections, ConnectionLimiter.maxByOpenFiles()) * 3 / 4;
+            return Math.min(maxConnections, maxByOpenFiles()) * 3 / 4;
+        }
+
+        /**
+         * Returns the maximum number of client connections: half of the limit of open files. The rest
+         * is for log files and connections to other nodes.
+         */
+        public static int maxByOpenFiles() {
+            return ManagementFactory.getOperatingSystemMXBean()
+                            instanceof UnixOperatingSystemMXBean unix
+                    ? (int) Math.min(unix.getMaxFileDescriptorCount() / 2, Integer.MAX_VALUE)
+                    : Integer.MAX_VALUE;
         }
 
         /** Returns the limits that fit this process's heap. */

@@ -1,7 +1,5 @@
 package dev.minidynamo.server.http;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-
 import dev.minidynamo.store.ports.Clock;
 
 import org.eclipse.jetty.io.Connection;
@@ -12,7 +10,6 @@ import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -115,17 +112,6 @@ public final class ConnectionLimiter implements Connection.Listener {
                         && attributes.getAttribute(INTERIM_RESPONSES) instanceof Long count
                 ? count
                 : 0;
-    }
-
-    /**
-     * Returns the maximum number of client connections: half of the limit of open files. The rest
-     * is for log files and connections to other nodes.
-     */
-    public static int maxByOpenFiles() {
-        return ManagementFactory.getOperatingSystemMXBean()
-                        instanceof UnixOperatingSystemMXBean unix
-                ? (int) Math.min(unix.getMaxFileDescriptorCount() / 2, Integer.MAX_VALUE)
-                : Integer.MAX_VALUE;
     }
 
     /** Records that a request waits for a change, so that its connection is not idle meanwhile. */

@@ -1,17 +1,22 @@
 package dev.minidynamo.server.http;
 
 import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -22,12 +27,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/**
- * A Jetty connector whose connections are served by the node's event loop.
- *
- * <p>Jetty parses requests and writes answers on that loop, unless this may block. With a separate
- * thread for Jetty, two threads would have to wake each other for every request.
- */
+/** A Jetty connector whose connections are served by the node's event loop. */
 public final class EventLoopConnector extends ServerConnector {
 
     /** Keeps a client that sends without a pause from occupying the loop. */
@@ -35,11 +35,8 @@ public final class EventLoopConnector extends ServerConnector {
 
     private final EventLoop loop;
 
-    /**
-     * Creates a connector with the settings of {@code other}, to replace it. The other connector
-     * must not have been started.
-     */
-    public EventLoopConnector(Server server, ServerConnector other, EventLoop loop) {
+    /** Creates a connector with the settings of {@code other}. */
+    EventLoopConnector(Server server, ServerConnector other, EventLoop loop) {
         super(
                 server,
                 /* acceptors= */ 1,
@@ -50,6 +47,35 @@ public final class EventLoopConnector extends ServerConnector {
         setHost(other.getHost());
         setPort(other.getPort());
         setIdleTimeout(other.getIdleTimeout());
+    }
+
+    /** Replaces the connector of a server that has not been started. */
+    public static HttpConfiguration install(
+            Server server, EventLoop loop, ConnectionLimiter connectionLimiter) {
+        server.setDefaultHandler(null);
+        server.setDynamic(false); // required for non-blocking handlers
+        ServerConnector defaultConnector = (ServerConnector) server.getConnectors()[0];
+        EventLoopConnector connector = new EventLoopConnector(server, defaultConnector, loop);
+        connector.addBean(connectionLimiter);
+        server.setConnectors(new Connector[] {connector});
+        HttpConfiguration http =
+                connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
+        http.setHeaderCacheSize(0); // this cache would take 100 KiB for each connection
+        return http;
+    }
+
+    /** Returns a thread pool that leaves reading the next request to the event loop. */
+    public static QueuedThreadPool threadPool(Scheduler loop) {
+        return new QueuedThreadPool() {
+            @Override
+            public void execute(Runnable job) {
+                if (job instanceof Connection) { // reading never blocks
+                    loop.execute(() -> loop.attempt(job));
+                } else {
+                    super.execute(job);
+                }
+            }
+        };
     }
 
     @Override

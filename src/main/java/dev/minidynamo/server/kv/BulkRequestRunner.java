@@ -1,5 +1,6 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.ProblemException;
 
@@ -19,10 +20,7 @@ import java.util.function.Supplier;
  * not stall the event loop. A request keeps its thread until its answer is ready, so the number of
  * threads also limits the memory of these requests. Further requests wait for a short time.
  */
-public final class BulkRequestRunner {
-
-    /** How long a request may wait for a thread before it is refused. */
-    public static final long MAX_WAIT_MILLIS = 5_000;
+final class BulkRequestRunner {
 
     /** A request takes up to a quarter of this, with its body, its results and its answer. */
     private static final int HEAP_BYTES_PER_THREAD = 60 << 20;
@@ -58,7 +56,7 @@ public final class BulkRequestRunner {
         Supplier<BufferedResponse> inTime =
                 () ->
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrivedNanos)
-                                        > MAX_WAIT_MILLIS
+                                        > KeyLimits.MAX_QUEUE_MILLIS
                                 ? overloaded.toResponse()
                                 : request.get();
         try {
