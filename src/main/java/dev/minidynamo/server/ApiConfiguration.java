@@ -2,11 +2,11 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.AsyncResponseHandler;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.kv.KeyArgumentResolver;
 import dev.minidynamo.server.kv.KeyPathHandlerMapping;
+import dev.minidynamo.server.loop.AsyncResponseHandler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;

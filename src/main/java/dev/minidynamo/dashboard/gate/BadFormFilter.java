@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.gate;
 
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.KeyRoute;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

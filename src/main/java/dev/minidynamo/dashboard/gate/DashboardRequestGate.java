@@ -8,10 +8,10 @@ import dev.minidynamo.server.gate.RequestBodyReader;
 import dev.minidynamo.server.gate.RequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.http.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.http.HttpURI;

@@ -5,8 +5,8 @@ import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.store.extensions.batches.BatchOperation;
 
 import org.eclipse.jetty.client.ByteBufferRequestContent;

@@ -4,9 +4,9 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.server.gate.KeyOriginsHandler;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.store.model.Key;
 
 import org.eclipse.jetty.client.DuplexConnectionPool;

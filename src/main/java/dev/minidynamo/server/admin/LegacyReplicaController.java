@@ -8,7 +8,7 @@ import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.http.UriKeyParser;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

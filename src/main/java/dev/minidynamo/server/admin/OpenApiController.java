@@ -1,5 +1,7 @@
 package dev.minidynamo.server.admin;
 
+import dev.minidynamo.server.http.AbstractOpenApiController;
+
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;

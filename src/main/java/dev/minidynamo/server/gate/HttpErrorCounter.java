@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.kv.KeyRoute;
+import dev.minidynamo.server.http.KeyRoute;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;

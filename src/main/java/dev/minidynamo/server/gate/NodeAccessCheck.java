@@ -3,11 +3,11 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.http.UriKeyParser;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;

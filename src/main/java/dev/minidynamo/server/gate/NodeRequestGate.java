@@ -4,13 +4,14 @@ import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.ServerHeader;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.KeyRoute;
 import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.loop.BufferingServletResponse;
+import dev.minidynamo.server.loop.ConnectionLimiter;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;

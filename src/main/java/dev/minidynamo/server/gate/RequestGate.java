@@ -2,7 +2,7 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ProblemErrorHandler;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.UriKeyParser;
+import dev.minidynamo.server.http.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletHandler;
 import org.eclipse.jetty.http.HttpFields;

@@ -1,7 +1,5 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.server.kv.QueryParameters;
-
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.eclipse.jetty.http.HttpFields;

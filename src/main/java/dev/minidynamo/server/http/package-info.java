@@ -1,6 +1,6 @@
 /**
- * What all controllers share: connections, credentials, the memory for bodies, responses, and calls
- * to the event loop.
+ * What all servers share: requests and their queries, the forms of {@code /kv}, credentials, the
+ * memory for bodies, and responses.
  */
 @NullMarked
 package dev.minidynamo.server.http;

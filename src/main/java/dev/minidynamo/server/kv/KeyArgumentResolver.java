@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;

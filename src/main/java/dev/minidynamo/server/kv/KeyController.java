@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.RawRequest;
 
 import org.springframework.web.bind.annotation.DeleteMapping;

@@ -1,5 +1,7 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.KeyRoute;
+
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ConditionalRequests;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;

@@ -2,6 +2,8 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.http.ConditionalRequests;
+
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.ConditionalRequests;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;

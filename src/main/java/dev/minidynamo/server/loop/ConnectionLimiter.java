@@ -1,5 +1,6 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
+import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.ports.Clock;
 
 import org.eclipse.jetty.io.Connection;

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.server.loop;
 
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;

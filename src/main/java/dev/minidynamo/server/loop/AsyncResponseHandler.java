@@ -1,5 +1,8 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.ports.Scheduler;
 
 import jakarta.servlet.AsyncContext;

@@ -1,6 +1,5 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 
 import org.eclipse.jetty.http.HttpDateTime;

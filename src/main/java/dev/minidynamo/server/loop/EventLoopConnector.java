@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.ports.Scheduler;

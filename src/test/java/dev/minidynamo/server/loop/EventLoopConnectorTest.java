@@ -1,8 +1,9 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.server.AbstractOneNodeTest;
+import dev.minidynamo.server.http.RawHttp;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,6 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
 import dev.minidynamo.api.EncodedKey;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 

@@ -1,8 +1,5 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,6 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;

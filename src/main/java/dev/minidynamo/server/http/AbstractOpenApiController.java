@@ -1,4 +1,4 @@
-package dev.minidynamo.server.admin;
+package dev.minidynamo.server.http;
 
 import jakarta.servlet.http.HttpServletResponse;
 

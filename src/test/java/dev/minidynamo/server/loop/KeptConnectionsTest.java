@@ -1,9 +1,11 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.server.loop;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.kv;
+package dev.minidynamo.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
