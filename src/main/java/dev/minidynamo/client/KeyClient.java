@@ -165,7 +165,8 @@ public final class KeyClient {
     }
 
     private Attempt read(Server server, List<String> forms) throws IOException {
-        ServerCapabilities.Form get = path -> runtime.send("GET", server.address(), path, null, Map.of(), timeout);
+        ServerCapabilities.Form get =
+                path -> runtime.send("GET", server.address(), path, null, Map.of(), timeout);
         return Attempt.of(capabilities.inKnownForm(server, forms, get), Attempt.Timing.NONE);
     }
 
@@ -234,7 +235,8 @@ public final class KeyClient {
      */
     public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
             throws IOException {
-        return capabilities.completeIfKnown(server, query, known -> postOnce(server, lines, bytes, known));
+        return capabilities.completeIfKnown(
+                server, query, known -> postOnce(server, lines, bytes, known));
     }
 
     private Attempt postOnce(Server server, byte[] lines, long bytes, KeyQuery query)

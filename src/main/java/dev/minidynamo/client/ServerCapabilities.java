@@ -38,7 +38,12 @@ public final class ServerCapabilities {
     private final Set<Server> lacksBatches = ConcurrentHashMap.newKeySet();
     private final Set<Server> lacksComplete = ConcurrentHashMap.newKeySet();
 
-    ServerCapabilities(ClientRuntime runtime, Failover failover, Duration timeout, WriteDeadlines deadlines, ReadGaps gaps) {
+    ServerCapabilities(
+            ClientRuntime runtime,
+            Failover failover,
+            Duration timeout,
+            WriteDeadlines deadlines,
+            ReadGaps gaps) {
         this.runtime = runtime;
         this.failover = failover;
         this.timeout = timeout;
@@ -136,9 +141,9 @@ public final class ServerCapabilities {
     /**
      * Leaves out the parameter {@code complete} if a server refuses the request only because of it.
      */
-    Attempt completeIfKnown(Server server, KeyQuery query, QuerySender sender)
-            throws IOException {
-        Attempt first = sender.send(lacksComplete.contains(server) ? query.withoutComplete() : query);
+    Attempt completeIfKnown(Server server, KeyQuery query, QuerySender sender) throws IOException {
+        Attempt first =
+                sender.send(lacksComplete.contains(server) ? query.withoutComplete() : query);
         if (!query.isComplete() || lacksComplete.contains(server) || !isBadRequest(first)) {
             return first;
         }
@@ -163,8 +168,7 @@ public final class ServerCapabilities {
      * Sends the first of some paths, which go from the newest form of a request to the oldest. If
      * the server refuses it and runs an older release, sends the next.
      */
-    ServerAnswer inKnownForm(Server server, List<String> paths, Form form)
-            throws IOException {
+    ServerAnswer inKnownForm(Server server, List<String> paths, Form form) throws IOException {
         ServerAnswer answer = new ServerAnswer(server, form.send(paths.getFirst()));
         for (int i = 1; i < paths.size() && answer.status() == 400; i++) {
             if (!paths.get(i).equals(paths.get(i - 1)) && lacksBatches(server)) {

@@ -115,7 +115,8 @@ class WebServerConfiguration {
                     });
             factory.addServerCustomizers(server -> {
                 gate.install(server);
-                drain.setHttpConfiguration(EventLoopConnector.install(server, loop, connectionLimiter));
+                drain.setHttpConfiguration(
+                        EventLoopConnector.install(server, loop, connectionLimiter));
             });
         };
     }

@@ -25,7 +25,11 @@ public final class BufferedRequest extends Request.Wrapper {
     private Content.Chunk unread;
     private boolean hidesFailures;
 
-    BufferedRequest(Request request, RawRequest head, byte[] body, HttpBodyMemoryBudget.Reservation reservation) {
+    BufferedRequest(
+            Request request,
+            RawRequest head,
+            byte[] body,
+            HttpBodyMemoryBudget.Reservation reservation) {
         super(request);
         this.reservation = reservation;
         this.unread = Content.Chunk.from(ByteBuffer.wrap(body), true);

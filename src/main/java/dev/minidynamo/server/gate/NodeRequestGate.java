@@ -154,7 +154,8 @@ public final class NodeRequestGate extends RequestGate {
             if (route == NodeRoute.KEYS && keyService.isOverloaded()) {
                 refuse(overloaded());
             } else {
-                new RequestBodyReader(request, head, routeLimits.body(), this::dispatch, this::refuse)
+                new RequestBodyReader(
+                                request, head, routeLimits.body(), this::dispatch, this::refuse)
                         .run();
             }
         }

@@ -51,8 +51,8 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
         }
 
         /**
-         * Returns the maximum number of client connections: half of the limit of open files. The rest
-         * is for log files and connections to other nodes.
+         * Returns the maximum number of client connections: half of the limit of open files. The
+         * rest is for log files and connections to other nodes.
          */
         public static int maxByOpenFiles() {
             return ManagementFactory.getOperatingSystemMXBean()

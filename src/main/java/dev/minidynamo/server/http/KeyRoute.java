@@ -38,7 +38,14 @@ public final class KeyRoute {
                     "complete",
                     "wait");
     private static final List<String> ALL_PARAMETERS =
-            Stream.of(PUT_PARAMETERS, GET_PARAMETERS, DELETE_PARAMETERS, BATCH_PARAMETERS, LIST_PARAMETERS).flatMap(List::stream).toList();
+            Stream.of(
+                            PUT_PARAMETERS,
+                            GET_PARAMETERS,
+                            DELETE_PARAMETERS,
+                            BATCH_PARAMETERS,
+                            LIST_PARAMETERS)
+                    .flatMap(List::stream)
+                    .toList();
 
     private KeyRoute() {}
 
@@ -49,7 +56,7 @@ public final class KeyRoute {
 
     /** Whether a request is for {@code /kv} and names no key, as a list or a batch does. */
     public static boolean isForManyKeys(RawRequest request) {
-        return request.path().equals(PARAMETER_PATH) && !request.query().has("key");
+        return request.path().equals(PARAMETER_PATH) && !request.query().namesKey();
     }
 
     public static boolean isForOneKey(RawRequest request) {
@@ -111,7 +118,9 @@ public final class KeyRoute {
     /** Returns the time that a node may take; the default if it refuses the query at once. */
     public static long timeoutMillis(RawRequest request) {
         try {
-            return request.query().accept(ALL_PARAMETERS).timeoutMillis(ApiOptions.Timeouts.DEFAULT);
+            return request.query()
+                    .accept(ALL_PARAMETERS)
+                    .timeoutMillis(ApiOptions.Timeouts.DEFAULT);
         } catch (ProblemException invalid) {
             return ApiOptions.Timeouts.DEFAULT.operationMillis();
         }
@@ -119,8 +128,9 @@ public final class KeyRoute {
 
     /** Returns how long a node may hold a request; 0 if it does not wait, or is not valid. */
     public static long waitMillis(RawRequest request) {
+        String raw = request.query().raw();
         try {
-            return request.reads() && request.query().has("wait")
+            return request.reads() && raw != null && raw.contains("wait=")
                     ? request.query().accept(ALL_PARAMETERS).waitMillis()
                     : 0;
         } catch (ProblemException invalid) {

@@ -88,10 +88,10 @@ public final class QueryParameters {
         return raw;
     }
 
-    /** Whether the query has {@code name=}, without percent-encoding. It need not be valid. */
-    boolean has(String name) {
+    /** Whether the query has {@code key=}, without percent-encoding. It need not be valid. */
+    boolean namesKey() {
         for (String parameter : sent) {
-            if (parameter.indexOf('=') == name.length() && parameter.startsWith(name)) {
+            if (parameter.startsWith("key=")) {
                 return true;
             }
         }

@@ -27,7 +27,8 @@ public record RawRequest(
         Request sent = Request.unWrap(request);
         HttpURI uri = sent.getHttpURI();
         QueryParameters query = new QueryParameters(uri.getQuery());
-        return new RawRequest(sent.getMethod(), uri.getPath(), query, sent.getHeaders(), BufferUtil.EMPTY_BYTES);
+        return new RawRequest(
+                sent.getMethod(), uri.getPath(), query, sent.getHeaders(), BufferUtil.EMPTY_BYTES);
     }
 
     /** Returns what the gate has read. Without a gate, as with MockMvc, reads the request. */
