@@ -130,7 +130,7 @@ public final class ImportCommand extends AbstractClientCommand {
             }
             KeyClient nodes = client.patientClient();
             if (!opened.isExport()) {
-                maxValueBytes = nodes.describe().maxValueBytes();
+                maxValueBytes = nodes.capabilities().describe().maxValueBytes();
             }
             // A pipe with one record after the other may never end.
             if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
