@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * P18: no conditional writer starves. After the healing, up to three members keep writing one key,
- * and the last of them is further away. Each write may be overtaken only a few times. It has to
- * succeed, except that the outcome of each member's first write may be unknown.
+ * P18: contending requests are served in order. After the healing, up to three members keep writing
+ * one key, and the last of them is further away. Each write may be overtaken only a few times. It
+ * has to succeed, except that the outcome of each member's first write may be unknown.
  */
 public final class StarvationChecker {
 
