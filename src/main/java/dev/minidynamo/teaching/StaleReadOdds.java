@@ -138,7 +138,7 @@ public record StaleReadOdds(List<Moment> moments) {
         }
 
         private static OperationOptions options(int quorum) {
-            return new OperationOptions(quorum, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+            return OperationOptions.of(quorum, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
         }
 
         private void run(long micros) {

@@ -48,12 +48,11 @@ record ListKeysRequest(
                 new ListKeys(range, reverse, limit)
                         .following(cursor(query.text("cursor"), prefix, reverse)),
                 query.flag("values", false),
-                new OperationOptions(
+                OperationOptions.of(
                                 query.r(ringView.config(mode)),
                                 mode,
-                                query.timeoutMillis(options.timeouts()),
-                                /* context= */ null,
-                                query.flag("repair", true))
+                                query.timeoutMillis(options.timeouts()))
+                        .withRepairs(query.flag("repair", true))
                         .withComplete(query.flag("complete", false)),
                 query.waitMillis(),
                 request.headers());

@@ -148,7 +148,7 @@ final class LessonClient {
 
     private static OperationOptions options(
             int quorum, QuorumMode mode, @Nullable Siblings context) {
-        return new OperationOptions(quorum, mode, TIMEOUT_MILLIS, context);
+        return OperationOptions.of(quorum, mode, TIMEOUT_MILLIS).withContext(context);
     }
 
     /**

@@ -106,7 +106,7 @@ public class LessonCluster {
             ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
             Key other = Key.utf8("dish-" + i);
             OperationOptions options =
-                    new OperationOptions(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+                    OperationOptions.of(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
             Objects.requireNonNull(node(1).node())
                     .coordinator()
                     .put(other, value, options, _ -> {});

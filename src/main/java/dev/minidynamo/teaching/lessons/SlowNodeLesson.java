@@ -108,7 +108,7 @@ final class SlowNodeLesson {
         cluster.loop.runFor(WARM_UP_MILLIS);
         QuorumCoordinator first =
                 Objects.requireNonNull(cluster.nodes.getFirst().node()).coordinator();
-        OperationOptions options = new OperationOptions(r, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+        OperationOptions options = OperationOptions.of(r, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
         long[] nanos = new long[READS];
         for (int i = 0; i < READS; i++) {
             int read = i;

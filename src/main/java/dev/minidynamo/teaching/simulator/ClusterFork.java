@@ -58,7 +58,7 @@ final class ClusterFork {
     private static void delete(SimNode through) {
         Node running = through.node();
         if (running != null) {
-            OperationOptions options = new OperationOptions(1, QuorumMode.SLOPPY, 1_000);
+            OperationOptions options = OperationOptions.of(1, QuorumMode.SLOPPY, 1_000);
             running.coordinator().delete(Key.utf8("only in the copy"), options, _ -> {});
         }
     }

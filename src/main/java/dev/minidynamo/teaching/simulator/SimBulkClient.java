@@ -192,7 +192,7 @@ public final class SimBulkClient {
     }
 
     static OperationOptions options(int quorum, boolean strict) {
-        return new OperationOptions(
+        return OperationOptions.of(
                 quorum, strict ? QuorumMode.STRICT : QuorumMode.SLOPPY, TIMEOUT_MILLIS);
     }
 

@@ -48,7 +48,7 @@ class ExplainResponseBuilderTest {
                 new KeyRequest(
                         KeyRequest.Kind.GET,
                         Key.utf8("cart/a"),
-                        new OperationOptions(1, QuorumMode.SLOPPY, 1_000),
+                        OperationOptions.of(1, QuorumMode.SLOPPY, 1_000),
                         null,
                         true,
                         "",

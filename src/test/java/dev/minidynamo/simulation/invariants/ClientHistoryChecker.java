@@ -286,7 +286,7 @@ public final class ClientHistoryChecker
         QuorumCoordinator coordinator = node.coordinator();
         reached(target, operation);
         QuorumMode mode = operation.request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
-        OperationOptions options = new OperationOptions(operation.quorum, mode, TIMEOUT_MILLIS);
+        OperationOptions options = OperationOptions.of(operation.quorum, mode, TIMEOUT_MILLIS);
         switch (operation.request.verb()) {
             case PUT ->
                     coordinator.put(

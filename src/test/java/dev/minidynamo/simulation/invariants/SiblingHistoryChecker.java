@@ -173,7 +173,7 @@ public final class SiblingHistoryChecker {
         }
         coordinator.get(
                 key,
-                new OperationOptions(cluster.spec.r(), mode(request), TIMEOUT_MILLIS),
+                OperationOptions.of(cluster.spec.r(), mode(request), TIMEOUT_MILLIS),
                 answers.expect(
                         cluster.nodes.get(request.node()),
                         request,
@@ -278,7 +278,7 @@ public final class SiblingHistoryChecker {
                 answers.expect(
                         cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
         OperationOptions options =
-                new OperationOptions(cluster.spec.w(), write.mode, TIMEOUT_MILLIS, context);
+                OperationOptions.of(cluster.spec.w(), write.mode, TIMEOUT_MILLIS).withContext(context);
         if (write.deletes) {
             coordinator.delete(write.key, options, done);
         } else {

@@ -119,7 +119,7 @@ public final class StarvationChecker {
                                 .conditions()
                                 .writeIf(
                                         write,
-                                        new OperationOptions(config.w(), QuorumMode.STRICT, 1_000),
+                                        OperationOptions.of(config.w(), QuorumMode.STRICT, 1_000),
                                         history.beginWrite(request, write.condition())
                                                 .andThen(next)));
     }

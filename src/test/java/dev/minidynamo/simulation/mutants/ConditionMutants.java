@@ -158,7 +158,7 @@ final class ConditionMutants {
             Consumer<WriteOutcome> done) {
         real.plain.get(
                 write.key(),
-                new OperationOptions(options.quorum(), options.mode(), /* timeoutMillis= */ 100),
+                OperationOptions.of(options.quorum(), options.mode(), /* timeoutMillis= */ 100),
                 read -> {
                     if (write.value() != null
                             && read instanceof ReadOutcome.Value value

@@ -220,7 +220,7 @@ final class ListMutants {
     }
 
     private static OperationOptions oneAnswer(OperationOptions options) {
-        return new OperationOptions(1, QuorumMode.SLOPPY, options.timeoutMillis());
+        return OperationOptions.of(1, QuorumMode.SLOPPY, options.timeoutMillis());
     }
 
     private static SimNodeFactory listingWith(UnaryOperator<OperationOptions> change) {

@@ -146,7 +146,7 @@ final class WriteMutants {
                 real.put(
                         key,
                         value,
-                        new OperationOptions(
+                        OperationOptions.of(
                                 options.quorum(), QuorumMode.SLOPPY, options.timeoutMillis()),
                         outcome -> done.accept(called(true, outcome)));
             } else {
@@ -211,7 +211,7 @@ final class WriteMutants {
                             real.put(
                                     key,
                                     value,
-                                    new OperationOptions(
+                                    OperationOptions.of(
                                             options.quorum(), options.mode(), AGAIN_MILLIS),
                                     done);
                         } else {

@@ -110,7 +110,7 @@ public final class StoryTerms {
     }
 
     public static OperationOptions w(int acknowledgements, QuorumMode mode) {
-        return new OperationOptions(acknowledgements, mode, TIMEOUT_MILLIS);
+        return OperationOptions.of(acknowledgements, mode, TIMEOUT_MILLIS);
     }
 
     public static OperationOptions r(int answers) {

@@ -223,7 +223,7 @@ public final class CoordinatorFixture implements Transport {
 
     void put(int w, QuorumMode mode) {
         ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
-        coordinator.put(KEY, value, new OperationOptions(w, mode, 1_000), o -> written = o);
+        coordinator.put(KEY, value, OperationOptions.of(w, mode, 1_000), o -> written = o);
     }
 
     /** Begins a read with the cluster's R. Its outcome appears in {@link #read}. */
@@ -232,7 +232,7 @@ public final class CoordinatorFixture implements Transport {
     }
 
     public void get(int r, QuorumMode mode) {
-        coordinator.get(KEY, new OperationOptions(r, mode, 1_000), o -> read = o);
+        coordinator.get(KEY, OperationOptions.of(r, mode, 1_000), o -> read = o);
     }
 
     public void list(int limit) {
@@ -240,7 +240,7 @@ public final class CoordinatorFixture implements Transport {
     }
 
     public void list(Request.ListKeys request) {
-        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+        OperationOptions options = OperationOptions.of(2, QuorumMode.SLOPPY, 1_000);
         lists.list(request, /* withValues= */ false, options, o -> listed = o);
     }
 

@@ -323,7 +323,7 @@ class PutAndGetTest {
     @Test
     void aReadThatMustNotRepairSendsNoWrite() {
         CoordinatorFixture cluster = ofNodes(4).r(1).w(3).start();
-        OperationOptions options = new OperationOptions(1, SLOPPY, 1_000, null, false);
+        OperationOptions options = OperationOptions.of(1, SLOPPY, 1_000).withRepairs(false);
         cluster.coordinator.get(CoordinatorFixture.KEY, options, read -> cluster.read = read);
 
         cluster.owner(1).findsValue(EARLY);

@@ -71,7 +71,7 @@ class ReadRefusalTest {
     void theReplicasAreNotBlamedForTheMemoryOfTheCoordinator() {
         fixture.get(1, QuorumMode.STRICT);
         ValueToWrite filling = new ValueToWrite(new byte[64 << 20], Cell.DEFAULT_CONTENT_TYPE, 0);
-        OperationOptions options = new OperationOptions(1, QuorumMode.SLOPPY, 1_000);
+        OperationOptions options = OperationOptions.of(1, QuorumMode.SLOPPY, 1_000);
         fixture.coordinator.put(CoordinatorFixture.KEY, filling, options, _ -> {});
         fixture.tells(0, CoordinatorFixture.found(1, 20_000));
         assertThat(whyRefused()).isEqualTo(BytesInFlight.OVERLOADED);

@@ -41,7 +41,7 @@ class ConditionalWriteReplayTest {
                 .conditions()
                 .writeIf(
                         new ConditionalWrite(SEAT, value, condition),
-                        new OperationOptions(2, QuorumMode.STRICT, 2_000),
+                        OperationOptions.of(2, QuorumMode.STRICT, 2_000),
                         _ -> {});
     }
 
@@ -171,7 +171,7 @@ class ConditionalWriteReplayTest {
         nodes.node(2)
                 .node()
                 .coordinator()
-                .get(Key.utf8(key), new OperationOptions(2, QuorumMode.SLOPPY, 2_000), _ -> {});
+                .get(Key.utf8(key), OperationOptions.of(2, QuorumMode.SLOPPY, 2_000), _ -> {});
         nodes.run(1).put(1, key, "Ann");
 
         assertThat(nodes.steps(null))

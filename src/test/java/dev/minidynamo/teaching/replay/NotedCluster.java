@@ -256,13 +256,13 @@ final class NotedCluster {
     }
 
     NotedCluster put(int node, String key, ValueToWrite what) {
-        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000, seen);
+        OperationOptions options = OperationOptions.of(2, QuorumMode.SLOPPY, 2_000).withContext(seen);
         node(node).node().coordinator().put(Key.utf8(key), what, options, _ -> {});
         return run(400);
     }
 
     NotedCluster get(int node, String key) {
-        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
+        OperationOptions options = OperationOptions.of(2, QuorumMode.SLOPPY, 2_000);
         node(node).node().coordinator().get(Key.utf8(key), options, this::onRead);
         return run(400);
     }

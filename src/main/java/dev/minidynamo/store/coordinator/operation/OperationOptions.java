@@ -43,37 +43,20 @@ public record OperationOptions(
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
-    public OperationOptions(
-            int quorum,
-            QuorumMode mode,
-            long timeoutMillis,
-            @Nullable Siblings context,
-            boolean repairs,
-            long deadlineMillis) {
-        this(quorum, mode, timeoutMillis, context, repairs, deadlineMillis, false, Purpose.CLIENT);
-    }
-
-    public OperationOptions(
-            int quorum,
-            QuorumMode mode,
-            long timeoutMillis,
-            @Nullable Siblings context,
-            boolean repairs) {
-        this(quorum, mode, timeoutMillis, context, repairs, NO_DEADLINE);
-    }
-
-    public OperationOptions(
-            int quorum, QuorumMode mode, long timeoutMillis, @Nullable Siblings context) {
-        this(quorum, mode, timeoutMillis, context, true);
-    }
-
-    public OperationOptions(int quorum, QuorumMode mode, long timeoutMillis) {
-        this(quorum, mode, timeoutMillis, null);
+    /** Returns the options of a client's request that sets nothing else. */
+    public static OperationOptions of(int quorum, QuorumMode mode, long timeoutMillis) {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, null, true, NO_DEADLINE, false, Purpose.CLIENT);
     }
 
     public OperationOptions withContext(@Nullable Siblings read) {
         return new OperationOptions(
                 quorum, mode, timeoutMillis, read, repairs, deadlineMillis, complete, purpose);
+    }
+
+    public OperationOptions withRepairs(boolean repair) {
+        return new OperationOptions(
+                quorum, mode, timeoutMillis, context, repair, deadlineMillis, complete, purpose);
     }
 
     public OperationOptions withDeadline(long millis) {

@@ -98,7 +98,7 @@ public final class ProposalSweeper {
         Key key = HiddenKey.clientKeyOf(proposal.key());
         ClusterConfig cluster = ring.members().config();
         OperationOptions options =
-                new OperationOptions(cluster.w(), QuorumMode.STRICT, TIMEOUT_MILLIS);
+                OperationOptions.of(cluster.w(), QuorumMode.STRICT, TIMEOUT_MILLIS);
         if (ConditionalWrite.whyNotStrict(options, cluster, ring.keepsSiblings(key)) != null) {
             clear(proposal, done); // Since a change of nodes.json, no request can decide it.
             return;

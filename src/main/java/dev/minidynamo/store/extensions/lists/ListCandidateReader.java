@@ -96,14 +96,7 @@ final class ListCandidateReader {
         private final @Nullable Decided[] decided;
         private final long startedMillis = clock.monotonicMillis();
         private final OperationOptions readOptions =
-                new OperationOptions(
-                                options.quorum(),
-                                options.mode(),
-                                options.timeoutMillis(),
-                                /* context= */ null,
-                                /* repairs= */ withValues && options.repairs())
-                        .withComplete(options.complete())
-                        .withPurpose(options.purpose());
+                options.withRepairs(withValues && options.repairs());
 
         private ListOutcome.@Nullable Unavailable failure;
         private long valueBytes;

@@ -115,7 +115,7 @@ class CartsOutliveBadDisksAndJoinsTest {
             story.slowLink(owner, coordinator, linkMillis);
         }
         ValueToWrite value = new ValueToWrite(new byte[9], "a/b", 0);
-        OperationOptions options = new OperationOptions(2, SLOPPY, seconds(2));
+        OperationOptions options = OperationOptions.of(2, SLOPPY, seconds(2));
         PendingAnswer<WriteOutcome> put = story.clientOf(coordinator).put(cart, value, options);
         story.waitUntil(put::hasArrived, seconds(2.1));
         if (full.equals("cart") && linkMillis == 50) {

@@ -82,7 +82,7 @@ class ConcurrentWritesKeepTheirVectorShortTest {
         }
 
         ValueToWrite milk = new ValueToWrite("milk".getBytes(StandardCharsets.UTF_8), "a/b", 0);
-        OperationOptions options = new OperationOptions(2, SLOPPY, seconds(2));
+        OperationOptions options = OperationOptions.of(2, SLOPPY, seconds(2));
         SimLoop loop = story.cluster().loop;
         loop.at(
                 loop.nowNanos() + 100_000,

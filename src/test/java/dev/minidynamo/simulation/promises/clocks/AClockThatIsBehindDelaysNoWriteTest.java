@@ -35,7 +35,7 @@ class AClockThatIsBehindDelaysNoWriteTest {
 
         for (int i = 0; i < 10; i++) {
             long start = story.now();
-            story.put(N1, key(i), new OperationOptions(2, QuorumMode.SLOPPY, seconds(2)));
+            story.put(N1, key(i), OperationOptions.of(2, QuorumMode.SLOPPY, seconds(2)));
 
             assertThat(story.now() - start).as("milliseconds").isLessThan(10);
             story.waitFor(700);

@@ -216,7 +216,7 @@ class WritesGoOnAfterClocksAreSetBackTest {
             story.killFor(node, millis(100));
             story.waitUntil(() -> story.isUp(node), seconds(1));
             ValueToWrite value = new ValueToWrite(new byte[1], "text/plain", 0);
-            OperationOptions patient = new OperationOptions(2, SLOPPY, seconds(5));
+            OperationOptions patient = OperationOptions.of(2, SLOPPY, seconds(5));
             PendingAnswer<WriteOutcome> outcome = story.clientOf(node).put(key(0), value, patient);
             story.waitUntil(outcome::hasArrived, seconds(6));
             long now = story.wallMillis();

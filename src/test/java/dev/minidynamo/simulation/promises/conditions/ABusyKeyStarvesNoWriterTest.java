@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ABusyKeyStarvesNoWriterTest {
 
     private static final Key SESSION = key("session");
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
 
     private final Story story = Story.ofNodes(3).asInProduction().start();
     private int renewals;

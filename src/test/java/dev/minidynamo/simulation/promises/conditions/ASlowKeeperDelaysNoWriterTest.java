@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 @DisplayName("P12: a conditional write does not wait for a slow owner if the others respond")
 class ASlowKeeperDelaysNoWriterTest {
 
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
 
     private final Story story = Story.ofNodes(3).start();
     private final int keeper = story.preferenceList(SEAT).get(0);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class AnEarlierReadRefusesNoLaterWriterTest {
 
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
 
     @Test
     void aWriterWithTheCurrentTagSucceeds() {

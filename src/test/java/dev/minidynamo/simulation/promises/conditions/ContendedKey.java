@@ -49,7 +49,7 @@ final class ContendedKey {
     static final Predicate<Request> STORES_KEY = stores(SEAT, _ -> true);
 
     /** Long enough for two other writers to lose patience with a stopped one. */
-    private static final OperationOptions PATIENT = new OperationOptions(2, STRICT, seconds(4));
+    private static final OperationOptions PATIENT = OperationOptions.of(2, STRICT, seconds(4));
 
     final Story story;
     final List<Integer> owners;

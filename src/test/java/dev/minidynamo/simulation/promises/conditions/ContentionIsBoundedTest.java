@@ -111,7 +111,7 @@ class ContentionIsBoundedTest {
     @Test
     void aTimeoutSaysThatOtherWritersWereItsCause() {
         story.put(N1, SEAT, QUORUM);
-        OperationOptions hasty = new OperationOptions(2, STRICT, 200);
+        OperationOptions hasty = OperationOptions.of(2, STRICT, 200);
         List<PendingAnswer<WriteOutcome>> writes =
                 IntStream.range(0, 60)
                         .mapToObj(i ->

@@ -27,8 +27,8 @@ import java.util.List;
 @DisplayName("P18: a distant node gets its turn, and a client that retries promptly succeeds")
 class DistantWritersDoNotStarveTest {
 
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
-    private static final OperationOptions PATIENT = new OperationOptions(2, STRICT, seconds(7));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
+    private static final OperationOptions PATIENT = OperationOptions.of(2, STRICT, seconds(7));
 
     private final Story story = Story.ofNodes(3).start();
     private final int keeper = story.preferenceList(SEAT).get(0);
@@ -67,7 +67,7 @@ class DistantWritersDoNotStarveTest {
         story.nodes().forEach(node -> story.disk(node).setSyncMillis(5));
         story.slowLink(far, keeper, delayMillis);
         story.slowLink(far, near, delayMillis);
-        OperationOptions ofRivals = new OperationOptions(2, STRICT, seconds(timeoutSeconds));
+        OperationOptions ofRivals = OperationOptions.of(2, STRICT, seconds(timeoutSeconds));
         keepWriting(keeper, ofRivals);
         keepWriting(near, ofRivals);
 

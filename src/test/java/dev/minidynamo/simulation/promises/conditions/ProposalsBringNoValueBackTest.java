@@ -74,7 +74,7 @@ class ProposalsBringNoValueBackTest {
         ann.propose(free);
         ann.crash();
         ContendedKey.Hold delete = carl.hold(STORES_KEY, seat.owners);
-        story.clientOf(carl.node).delete(SEAT, new OperationOptions(3, STRICT, seconds(3)));
+        story.clientOf(carl.node).delete(SEAT, OperationOptions.of(3, STRICT, seconds(3)));
         delete.await();
         story.pauseHints(bob.node);
         bob.beginAndStopBefore(PROPOSES, free);

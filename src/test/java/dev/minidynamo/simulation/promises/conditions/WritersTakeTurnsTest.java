@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 @Execution(ExecutionMode.CONCURRENT)
 class WritersTakeTurnsTest {
 
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
 
     private final Story story = Story.ofNodes(3).start();
     private final int keeper = story.preferenceList(SEAT).get(0);
@@ -231,7 +231,7 @@ class WritersTakeTurnsTest {
                                                 SEAT,
                                                 text("Ann"),
                                                 PRESENT,
-                                                new OperationOptions(2, STRICT, 240)),
+                                                OperationOptions.of(2, STRICT, 240)),
                                 seconds(1)))
                 .isWritten();
     }
@@ -306,7 +306,7 @@ class WritersTakeTurnsTest {
         story.delayMessages(near, keeper, 150);
         story.delayMessages(near, far, 150);
 
-        OperationOptions hurried = new OperationOptions(2, STRICT, 280);
+        OperationOptions hurried = OperationOptions.of(2, STRICT, 280);
         WriteOutcome late =
                 story.waitForAnswer(
                         story.clientOf(near).writeIf(SEAT, text("Ann"), PRESENT, hurried),

@@ -169,7 +169,7 @@ class EarlyRemovalConditionsTest {
                         ? cart.held().context()
                         : null;
         story.delete(
-                coordinator, key, new OperationOptions(2, QuorumMode.SLOPPY, seconds(1), context));
+                coordinator, key, OperationOptions.of(2, QuorumMode.SLOPPY, seconds(1)).withContext(context));
     }
 
     private void deleteWhileAHintHasTheValue(Key key) {
@@ -341,7 +341,7 @@ class EarlyRemovalConditionsTest {
                 to == third && request instanceof Request.Write write && write.cell().hasValue()
                         ? RequestFate.queuedFor(seconds(4))
                         : RequestFate.SENT);
-        story.put(second, KEY, new OperationOptions(2, QuorumMode.SLOPPY, seconds(5)));
+        story.put(second, KEY, OperationOptions.of(2, QuorumMode.SLOPPY, seconds(5)));
         story.delete(second, KEY, w(3));
 
         story.waitFor(seconds(5));

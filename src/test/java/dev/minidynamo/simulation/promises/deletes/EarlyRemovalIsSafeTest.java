@@ -48,7 +48,7 @@ class EarlyRemovalIsSafeTest {
 
     private static final Key KEY = key(0);
     private static final AntiEntropyOptions PRODUCTION = AntiEntropyOptions.of(false, 1_000, 2_048);
-    private static final OperationOptions LONGEST = new OperationOptions(1, SLOPPY, minutes(1));
+    private static final OperationOptions LONGEST = OperationOptions.of(1, SLOPPY, minutes(1));
     private static final RequestFate QUEUED = RequestFate.queuedFor(seconds(59));
 
     private Story story;

@@ -232,7 +232,7 @@ class ListsHaveWhatReadsFindTest {
         story.beginRingChange(N1, leaving(N3));
         story.waitUntil(() -> story.node(N1).ring().members().leaving() != null, seconds(5));
 
-        OperationOptions patient = new OperationOptions(1, mode, seconds(5));
+        OperationOptions patient = OperationOptions.of(1, mode, seconds(5));
         PendingAnswer<ListOutcome> list = story.clientOf(N1).list(1_000, patient);
         assertThat(story.node(N3).store().queries().liveKeys()).isPositive();
         story.waitFor(millis(700));

@@ -74,7 +74,7 @@ class AnEarlierWriteDoesNotWinTest {
 
     private OperationOptions withDeadline(QuorumMode mode) {
         long now = story.node(N1).coordinator().versionMillis();
-        return new OperationOptions(2, mode, TIMEOUT_MILLIS)
+        return OperationOptions.of(2, mode, TIMEOUT_MILLIS)
                 .withDeadline(now + SimBulkClient.DEADLINE_MILLIS);
     }
 
@@ -114,7 +114,7 @@ class AnEarlierWriteDoesNotWinTest {
 
     @Test
     void withoutADeadlineItWins() {
-        sendToPausedNode(Write.PUT, new OperationOptions(2, SLOPPY, TIMEOUT_MILLIS));
+        sendToPausedNode(Write.PUT, OperationOptions.of(2, SLOPPY, TIMEOUT_MILLIS));
         assertThat(laterWriteWins()).isFalse();
     }
 

@@ -50,7 +50,7 @@ class ALostAcknowledgementDoesNotCountTest {
 
         List<WriteOutcome> outcomes = new ArrayList<>();
         ValueToWrite value = bytes(1);
-        OperationOptions options = new OperationOptions(2, STRICT, seconds(5));
+        OperationOptions options = OperationOptions.of(2, STRICT, seconds(5));
         story.clientOf(coordinator).put(KEY, value, options, outcomes::add);
         story.happens(() -> !outcomes.isEmpty(), seconds(6));
 

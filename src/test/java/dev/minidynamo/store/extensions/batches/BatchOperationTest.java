@@ -126,7 +126,7 @@ class BatchOperationTest {
         story.delayMessages(N1, N3, millis(300));
         long deadline = story.node(N1).coordinator().versionMillis() + 100;
         OperationOptions strict =
-                new OperationOptions(2, STRICT, seconds(2)).withDeadline(deadline);
+                OperationOptions.of(2, STRICT, seconds(2)).withDeadline(deadline);
         assertThat(run(List.of(store(0, 1, strict))).getFirst())
                 .isInstanceOf(WriteOutcome.Rejected.class)
                 .asString()

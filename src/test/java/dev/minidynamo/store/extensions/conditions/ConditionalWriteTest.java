@@ -37,7 +37,7 @@ class ConditionalWriteTest {
 
         String refusal =
                 ConditionalWrite.whyNotStrict(
-                        new OperationOptions(requestedW, mode, 1_000), cluster, cart);
+                        OperationOptions.of(requestedW, mode, 1_000), cluster, cart);
 
         assertThat(String.valueOf(refusal)).contains(reason);
     }

@@ -27,7 +27,7 @@ class ListRoundTest {
 
     private static final long NOW_MILLIS = 1_000_000;
     private static final OperationOptions COMPLETE =
-            new OperationOptions(2, QuorumMode.SLOPPY, 1_000).withComplete(true);
+            OperationOptions.of(2, QuorumMode.SLOPPY, 1_000).withComplete(true);
     private static final Reply.Listed NO_KEYS =
             new Reply.Listed(new Reply.Page(List.of(), false), false, true);
 
