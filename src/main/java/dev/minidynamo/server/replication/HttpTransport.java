@@ -59,13 +59,18 @@ public final class HttpTransport implements Transport, AutoCloseable {
             PeerQueue writes, PeerQueue lists, PeerQueue reads, PeerQueue background) {
 
         PeerQueue of(Request request, Priority priority) {
-            if (priority != Priority.CLIENT || request instanceof Request.ChangeRing) {
-                return background; // a slow answer to these must not delay clients' requests
+            if (priority != Priority.CLIENT) {
+                return background;
             }
             return switch (request) {
                 case Request.Write _ -> writes;
+                case Request.Read _, Request.Ping _, Request.Turn _, Request.Update _ -> reads;
                 case Request.ListKeys _, Request.ListInTransit _ -> lists;
-                default -> reads;
+                case Request.Scan _, Request.Inspect _ -> reads;
+                case Request.TreeHashes _, Request.LeafList _, Request.Fetch _ -> reads;
+                case Request.ConfirmTombstones _, Request.ReapTombstones _ -> reads;
+                case Request.ShareRing _, Request.PrepareChange _ -> reads;
+                case Request.ChangeRing _ -> background; // Its slow answer must not delay clients.
             };
         }
 

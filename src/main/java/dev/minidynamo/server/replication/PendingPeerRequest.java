@@ -90,7 +90,10 @@ final class PendingPeerRequest {
                     case Request.ConfirmTombstones confirm ->
                             OVERHEAD_BYTES * confirm.tombstones().size();
                     case Request.ReapTombstones reap -> OVERHEAD_BYTES * reap.tombstones().size();
-                    default -> 0;
+                    case Request.Ping _, Request.TreeHashes _, Request.LeafList _ -> 0;
+                    case Request.ListKeys _, Request.ListInTransit _, Request.Scan _ -> 0;
+                    case Request.ShareRing _, Request.PrepareChange _, Request.ChangeRing _ -> 0;
+                    case Request.Inspect _ -> 0;
                 };
     }
 }
