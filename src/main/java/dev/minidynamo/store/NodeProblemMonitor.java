@@ -2,8 +2,8 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.compatibility.PeerCapabilities;
 import dev.minidynamo.store.context.NodeContext;
-import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.MemberAddresses;
 import dev.minidynamo.store.membership.RingChangeCoordinator;
@@ -42,7 +42,7 @@ public final class NodeProblemMonitor {
     private final Ring ring;
     private final WalStore store;
     private final PurgeHorizon horizon;
-    private final MemberSupport memberSupport;
+    private final PeerCapabilities memberSupport;
     private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final FailureDetector failureDetector;

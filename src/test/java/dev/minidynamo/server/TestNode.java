@@ -15,6 +15,7 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.replication.ReplicationController;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.store.compatibility.PeerCapabilities;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
@@ -22,7 +23,6 @@ import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.extensions.Extensions;
 import dev.minidynamo.store.extensions.batches.BatchCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
-import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.extensions.lists.ListCoordinator;
 import dev.minidynamo.store.extensions.waiting.WaitingReads;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
@@ -203,7 +203,7 @@ public final class TestNode implements AutoCloseable {
                         node,
                         coordinator,
                         versions,
-                        new MemberSupport(self, ring, config.ids(), _ -> {}),
+                        new PeerCapabilities(self, ring, config.ids(), _ -> {}),
                         new SplittableRandom());
         BatchCoordinator batches = new BatchCoordinator(node, coordinator, limits);
         ListCoordinator lists = new ListCoordinator(node, coordinator, versions, batches.window());

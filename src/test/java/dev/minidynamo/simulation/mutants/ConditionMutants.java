@@ -1,5 +1,6 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.compatibility.PeerCapabilities;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
@@ -7,7 +8,6 @@ import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.conditions.ConditionalWrite;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
-import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
@@ -115,7 +115,7 @@ final class ConditionMutants {
                             NodeContext nodeContext,
                             QuorumCoordinator coordinator,
                             VersionSource versionSource,
-                            MemberSupport support) {
+                            PeerCapabilities support) {
                         return change.apply(
                                 super.conditionalWriteCoordinator(
                                         nodeContext, coordinator, versionSource, support),

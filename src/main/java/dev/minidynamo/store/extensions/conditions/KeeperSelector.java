@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.conditions;
 
+import dev.minidynamo.store.compatibility.PeerCapabilities;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
@@ -22,11 +23,11 @@ final class KeeperSelector {
     private static final long LATE_MILLIS = 1_000;
 
     private final NodeContext node;
-    private final MemberSupport support;
+    private final PeerCapabilities support;
     private final WriterTiming timing;
     private final Map<NodeId, Long> lateUntilMillis = new TreeMap<>();
 
-    KeeperSelector(NodeContext node, MemberSupport support, WriterTiming timing) {
+    KeeperSelector(NodeContext node, PeerCapabilities support, WriterTiming timing) {
         this.node = node;
         this.support = support;
         this.timing = timing;

@@ -10,8 +10,7 @@
  *       its node in a {@code WriterQueue}, and for other nodes at the {@code TurnKeeper}, but only
  *       for {@code ContendedKeys}. {@code BallotBackoff} covers the cases in which two writers
  *       still go ahead at once.
- *   <li>Upkeep: {@code ProposalSweeper} finishes what dead coordinators have left, and {@code
- *       MemberSupport} knows which members run an older release.
+ *   <li>Upkeep: {@code ProposalSweeper} finishes what dead coordinators have left.
  * </ol>
  *
  * <p>The formats are with all other formats: {@code HiddenKey} is in the package {@code model}, and

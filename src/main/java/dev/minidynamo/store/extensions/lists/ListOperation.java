@@ -1,5 +1,6 @@
 package dev.minidynamo.store.extensions.lists;
 
+import dev.minidynamo.store.compatibility.PageRequester;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.operation.BytesInFlight;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;

@@ -3,10 +3,10 @@ package dev.minidynamo.teaching.replay.capture;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.compatibility.PeerCapabilities;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.extensions.conditions.ConditionalWriteCoordinator;
-import dev.minidynamo.store.extensions.conditions.MemberSupport;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Transport;
@@ -77,7 +77,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
             NodeContext nodeContext,
             QuorumCoordinator coordinator,
             VersionSource versionSource,
-            MemberSupport support) {
+            PeerCapabilities support) {
         return requestNotes(nodeContext)
                 .around(
                         super.conditionalWriteCoordinator(

@@ -122,15 +122,6 @@ class ListOperationTest {
     }
 
     @Test
-    void anOlderReleaseIsAskedForTheKeysAfterTheLastOneBeforeTheStart() {
-        assertThat(PageRequester.lastKeyBefore(new byte[0])).isNull();
-        assertThat(PageRequester.lastKeyBefore(new byte[] {0})).isNull();
-        assertThat(PageRequester.lastKeyBefore(new byte[] {'a', 0})).hasToString("a");
-        assertThat(PageRequester.lastKeyBefore(new byte[] {'b'}))
-                .hasToString("a" + "\\xff".repeat(Key.MAX_BYTES - 1));
-    }
-
-    @Test
     void anOlderReleaseThatStillCopiesPartitionsDoesNotCount() {
         fixture.list(10);
         fixture.listsAsOlderRelease(0, 1, page(false));

@@ -1,4 +1,4 @@
-package dev.minidynamo.store.extensions.conditions;
+package dev.minidynamo.store.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-class MemberSupportTest {
+class PeerCapabilitiesTest {
 
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
@@ -37,7 +37,7 @@ class MemberSupportTest {
     @Test
     void aPeerVouchesOnlyForTheMembersOfItsOwnRing() {
         Ring ring = ringOf(N1, N2, N3);
-        MemberSupport support = new MemberSupport(N1, ring, List.of(), _ -> {});
+        PeerCapabilities support = new PeerCapabilities(N1, ring, List.of(), _ -> {});
 
         support.observe(n2VouchesFor(ringOf(N1, N2)));
         assertThat(support.unreportedMembers()).containsExactly(N3);

@@ -1,4 +1,4 @@
-package dev.minidynamo.store.extensions.conditions;
+package dev.minidynamo.store.compatibility;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * leader of the join has heard from n4, and the message that brings the new ring to the others also
  * vouches for n4.
  */
-public final class MemberSupport {
+public final class PeerCapabilities {
 
     private final NodeId self;
     private final Ring ring;
@@ -36,7 +36,7 @@ public final class MemberSupport {
     /** The ring for which the headers were last evaluated. */
     private long evaluatedRing;
 
-    public MemberSupport(NodeId self, Ring ring, List<NodeId> saved, Consumer<List<NodeId>> save) {
+    public PeerCapabilities(NodeId self, Ring ring, List<NodeId> saved, Consumer<List<NodeId>> save) {
         this.self = self;
         this.ring = ring;
         this.supporters = new TreeSet<>(saved);
@@ -67,13 +67,13 @@ public final class MemberSupport {
     }
 
     /** An older release refuses a whole batch that contains a message about turns. */
-    boolean knowsTurns(NodeId node) {
+    public boolean knowsTurns(NodeId node) {
         BatchHeader last = lastHeaders.get(node);
         return node.equals(self) || (last != null && last.knowsTurns());
     }
 
     /** Returns the members that are not known to support conditional writes. */
-    List<NodeId> unreportedMembers() {
+    public List<NodeId> unreportedMembers() {
         if (evaluatedRing != ring.fingerprint()) {
             evaluate();
         }

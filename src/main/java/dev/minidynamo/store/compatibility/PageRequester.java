@@ -1,4 +1,4 @@
-package dev.minidynamo.store.extensions.lists;
+package dev.minidynamo.store.compatibility;
 
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector;
@@ -21,14 +21,14 @@ import java.util.function.Consumer;
  * is then asked whether it has all its data, and afterwards for a {@link Request.Scan}, which only
  * goes forwards.
  */
-final class PageRequester {
+public final class PageRequester {
 
     private final Ring ring;
     private final Transport transport;
     private final FailureDetector failureDetector;
     private final long timeoutMillis;
 
-    PageRequester(NodeContext nodeContext, long timeoutMillis) {
+    public PageRequester(NodeContext nodeContext, long timeoutMillis) {
         this.ring = nodeContext.ring();
         this.transport = nodeContext.transport();
         this.failureDetector = nodeContext.failureDetector();
@@ -36,7 +36,7 @@ final class PageRequester {
     }
 
     /** {@code done} gets a {@link Reply.Listed}, a refusal or a failure. */
-    void ask(NodeId node, Request.ListKeys request, Consumer<Reply> done) {
+    public void ask(NodeId node, Request.ListKeys request, Consumer<Reply> done) {
         send(
                 node,
                 request,
@@ -53,7 +53,7 @@ final class PageRequester {
     }
 
     /** Asks for the cells in transit. An older release lists all its values instead. */
-    void askInTransit(NodeId node, Request.ListKeys request, Consumer<Reply> done) {
+    public void askInTransit(NodeId node, Request.ListKeys request, Consumer<Reply> done) {
         send(
                 node,
                 new Request.ListInTransit(request),
