@@ -42,7 +42,7 @@ public final class NodeProblemMonitor {
     private final Ring ring;
     private final WalStore store;
     private final PurgeHorizon horizon;
-    private final PeerCapabilities memberSupport;
+    private final PeerCapabilities capabilities;
     private final CatchUpManager catchUp;
     private final AntiEntropyScheduler antiEntropy;
     private final FailureDetector failureDetector;
@@ -72,7 +72,7 @@ public final class NodeProblemMonitor {
         this.ring = nodeContext.ring();
         this.store = parts.store();
         this.horizon = parts.horizon();
-        this.memberSupport = parts.extensions().conditions().memberSupport();
+        this.capabilities = parts.capabilities();
         this.catchUp = parts.catchUp();
         this.antiEntropy = parts.antiEntropy();
         this.failureDetector = nodeContext.failureDetector();
@@ -187,7 +187,7 @@ public final class NodeProblemMonitor {
 
     /** An older release expects hidden keys on other owners, so anti-entropy with it never ends. */
     private void checkReleases() {
-        List<NodeId> older = ring.peersOf(self).stream().filter(memberSupport::isOlder).toList();
+        List<NodeId> older = ring.peersOf(self).stream().filter(capabilities::lacksConditions).toList();
         if (!older.isEmpty() && store.cells().hiddenEntries() > 0) {
             add(
                     NodeProblem.OLD_RELEASE,

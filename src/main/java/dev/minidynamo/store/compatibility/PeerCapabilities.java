@@ -3,7 +3,9 @@ package dev.minidynamo.store.compatibility;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.ConditionSupport;
+import dev.minidynamo.store.protocol.DeadEntryCost;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Knows which members support conditional writes and turns, from the headers of their messages.
+ * Knows what each peer can do, from the fields that its release puts into its message headers.
  *
  * <p>A member that is down must not block conditional writes. So a node saves the supporters, and
  * learns them from any peer that knows them all. Example: n4 agrees to join, and dies. Only the
@@ -25,6 +27,7 @@ public final class PeerCapabilities {
 
     private final NodeId self;
     private final Ring ring;
+    private final PurgeHorizon horizon;
     private final Set<NodeId> supporters;
     private final Consumer<List<NodeId>> save;
 
@@ -33,12 +36,15 @@ public final class PeerCapabilities {
      */
     private final Map<NodeId, BatchHeader> lastHeaders = new TreeMap<>();
 
+    private final Map<NodeId, DeadEntryCost> deadEntryCosts = new TreeMap<>();
+
     /** The ring for which the headers were last evaluated. */
     private long evaluatedRing;
 
-    public PeerCapabilities(NodeId self, Ring ring, List<NodeId> saved, Consumer<List<NodeId>> save) {
+    public PeerCapabilities(NodeId self, Ring ring, PurgeHorizon horizon, List<NodeId> saved, Consumer<List<NodeId>> save) {
         this.self = self;
         this.ring = ring;
+        this.horizon = horizon;
         this.supporters = new TreeSet<>(saved);
         this.save = save;
         this.evaluatedRing = ring.fingerprint();
@@ -53,15 +59,42 @@ public final class PeerCapabilities {
         }
     }
 
-    /** Returns what this node tells the other members. */
-    public ConditionSupport report() {
+    /** Records the cost that a member reports. Only a message on this node's ring counts. */
+    public void observeDeadEntryCost(NodeId member, DeadEntryCost cost) {
+        deadEntryCosts.put(member, cost);
+    }
+
+    public DeadEntryCost deadEntryCostAt(NodeId peer) {
+        return deadEntryCosts.getOrDefault(peer, DeadEntryCost.UNKNOWN);
+    }
+
+    /** Whether a member is not known to take part in early removals of tombstones. */
+    public boolean mayLackEarlyRemoval(NodeId member) {
+        return !member.equals(self) && deadEntryCostAt(member) == DeadEntryCost.UNKNOWN;
+    }
+
+    /** Whether the last message of a member came from a release without purge horizons. */
+    public boolean lacksHorizon(NodeId member) {
+        return horizon.hasMessageFrom(member) && horizon.of(member) == null;
+    }
+
+    /**
+     * Whether a member may run a release without horizons, which cannot read compact contexts.
+     * Before its first message, this is assumed if such a release has used this node's folder.
+     */
+    public boolean mayLackCompactContexts(NodeId member) {
+        return horizon.hasMessageFrom(member) ? lacksHorizon(member) : !horizon.own().isKnown();
+    }
+
+    /** Returns what this node tells the other members about conditional writes. */
+    public ConditionSupport conditionSupport() {
         return unreportedMembers().isEmpty()
                 ? ConditionSupport.ALL_MEMBERS
                 : ConditionSupport.SENDER;
     }
 
     /** Whether the last message of a node came from a release without conditional writes. */
-    public boolean isOlder(NodeId node) {
+    public boolean lacksConditions(NodeId node) {
         BatchHeader last = lastHeaders.get(node);
         return last != null && last.conditionSupport() == ConditionSupport.NONE;
     }
@@ -91,7 +124,7 @@ public final class PeerCapabilities {
         boolean vouched = lastHeaders.values().stream().anyMatch(this::vouchesForAll);
         boolean changed = false;
         for (NodeId peer : ring.peersOf(self)) {
-            if (isOlder(peer)) {
+            if (lacksConditions(peer)) {
                 changed |= supporters.remove(peer);
             } else if (vouched || lastHeaders.containsKey(peer)) {
                 changed |= supporters.add(peer);

@@ -115,10 +115,10 @@ final class ConditionMutants {
                             NodeContext nodeContext,
                             QuorumCoordinator coordinator,
                             VersionSource versionSource,
-                            PeerCapabilities support) {
+                            PeerCapabilities capabilities) {
                         return change.apply(
                                 super.conditionalWriteCoordinator(
-                                        nodeContext, coordinator, versionSource, support),
+                                        nodeContext, coordinator, versionSource, capabilities),
                                 coordinator);
                     }
                 };

@@ -37,12 +37,12 @@ class PeerCapabilitiesTest {
     @Test
     void aPeerVouchesOnlyForTheMembersOfItsOwnRing() {
         Ring ring = ringOf(N1, N2, N3);
-        PeerCapabilities support = new PeerCapabilities(N1, ring, List.of(), _ -> {});
+        PeerCapabilities capabilities = new PeerCapabilities(N1, ring, /* horizon= */ null, List.of(), _ -> {});
 
-        support.observe(n2VouchesFor(ringOf(N1, N2)));
-        assertThat(support.unreportedMembers()).containsExactly(N3);
+        capabilities.observe(n2VouchesFor(ringOf(N1, N2)));
+        assertThat(capabilities.unreportedMembers()).containsExactly(N3);
 
-        support.observe(n2VouchesFor(ring));
-        assertThat(support.unreportedMembers()).isEmpty();
+        capabilities.observe(n2VouchesFor(ring));
+        assertThat(capabilities.unreportedMembers()).isEmpty();
     }
 }

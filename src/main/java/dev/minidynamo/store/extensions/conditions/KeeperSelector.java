@@ -23,13 +23,13 @@ final class KeeperSelector {
     private static final long LATE_MILLIS = 1_000;
 
     private final NodeContext node;
-    private final PeerCapabilities support;
+    private final PeerCapabilities capabilities;
     private final WriterTiming timing;
     private final Map<NodeId, Long> lateUntilMillis = new TreeMap<>();
 
-    KeeperSelector(NodeContext node, PeerCapabilities support, WriterTiming timing) {
+    KeeperSelector(NodeContext node, PeerCapabilities capabilities, WriterTiming timing) {
         this.node = node;
-        this.support = support;
+        this.capabilities = capabilities;
         this.timing = timing;
     }
 
@@ -38,7 +38,7 @@ final class KeeperSelector {
         lateUntilMillis.values().removeIf(until -> until < node.clock().monotonicMillis());
         for (NodeId owner : node.ring().owners(key)) {
             if (node.failureDetector().liveness(owner) == FailureDetector.Liveness.UP
-                    && support.knowsTurns(owner)) {
+                    && capabilities.knowsTurns(owner)) {
                 if (!lateUntilMillis.containsKey(owner)) {
                     return owner;
                 }

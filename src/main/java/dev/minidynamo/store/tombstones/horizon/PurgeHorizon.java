@@ -70,14 +70,6 @@ public final class PurgeHorizon {
         return member.equals(self) || peers.containsKey(member);
     }
 
-    /**
-     * Whether a member may run a release without horizons. Before its first message, this is
-     * assumed if such a release has used this node's folder.
-     */
-    public boolean mayRunOlderRelease(NodeId member) {
-        return hasMessageFrom(member) ? of(member) == null : !own().isKnown();
-    }
-
     public boolean isBehind() {
         return own().consented() < highest.removed();
     }

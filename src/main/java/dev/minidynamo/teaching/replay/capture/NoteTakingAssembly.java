@@ -77,11 +77,11 @@ public final class NoteTakingAssembly extends NodeAssembly {
             NodeContext nodeContext,
             QuorumCoordinator coordinator,
             VersionSource versionSource,
-            PeerCapabilities support) {
+            PeerCapabilities capabilities) {
         return requestNotes(nodeContext)
                 .around(
                         super.conditionalWriteCoordinator(
-                                nodeContext, coordinator, versionSource, support));
+                                nodeContext, coordinator, versionSource, capabilities));
     }
 
     private ClientRequestNoteTaker requestNotes(NodeContext nodeContext) {

@@ -85,7 +85,7 @@ class ConditionsNeedOnlyAQuorumTest {
         story.beginRingChange(N1, joining(N4));
         story.waitUntil(() -> story.node(N2).ring().contains(id(N4)), seconds(5));
 
-        assertThat(story.node(N2).extensions().conditions().memberSupport().report())
+        assertThat(story.node(N2).capabilities().conditionSupport())
                 .isEqualTo(ConditionSupport.ALL_MEMBERS);
         assertThat(create(story, N2, SEAT)).isWritten();
     }
