@@ -3,6 +3,7 @@ package dev.minidynamo.store.coordinator;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
+import dev.minidynamo.store.coordinator.operation.WriteOutcome.Conflict;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -21,8 +22,6 @@ import java.util.function.Consumer;
  * change of the ring makes the key an ordinary one, the write goes on like any {@link Put}.
  */
 final class SiblingPut extends Put {
-
-    static final String FOREIGN_CONTEXT = "the context is none that this cluster has given";
 
     /** The versions that the client has read. */
     private final Siblings context;
@@ -47,7 +46,7 @@ final class SiblingPut extends Put {
         } else if (cell != null) {
             writeIfReachable();
         } else if (versionSource.isTooFarAhead(context.version())) {
-            answer(new WriteOutcome.Conflict(FOREIGN_CONTEXT, report()));
+            answer(new Conflict(Conflict.FOREIGN_CONTEXT, report()));
         } else {
             versionSource.observe(context.version());
             findChain();

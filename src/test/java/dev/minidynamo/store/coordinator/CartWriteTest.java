@@ -123,7 +123,7 @@ class CartWriteTest {
         Cell.Live value = new Cell.Live(asked, new byte[] {7}, "a/b", Cell.NEVER);
         Request.Update update = new Request.Update(Key.utf8("k" + cart), context.adding(value));
         Siblings named =
-                (Siblings) ((Reply.Found) fixture.coordinator.assignVersion(update)).cell();
+                (Siblings) ((Reply.Found) fixture.updates.assignVersion(update)).cell();
         assertThat(named.values())
                 .extracting(Cell.Live::version)
                 .isEqualTo(List.of(named.version()));

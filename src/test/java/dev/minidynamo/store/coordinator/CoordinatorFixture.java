@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.compatibility.UpdateRequestHandler;
 import dev.minidynamo.store.context.NodeContext;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
@@ -54,6 +55,7 @@ public final class CoordinatorFixture implements Transport {
     private long nanos;
     private final Ring ring;
     public final QuorumCoordinator coordinator;
+    final UpdateRequestHandler updates;
     private final ListCoordinator lists;
 
     /** Whether the coordinator has yet to store a bound for its timestamps. */
@@ -82,6 +84,7 @@ public final class CoordinatorFixture implements Transport {
         coordinator =
                 new QuorumCoordinator(
                         node, versions, new SplittableRandom(1), CoordinatorOptions.of(64 << 20));
+        updates = new UpdateRequestHandler(versions, coordinator.chains());
         lists =
                 new ListCoordinator(
                         node, coordinator, versions, new OperationWindow(scheduler(), 4 << 20));

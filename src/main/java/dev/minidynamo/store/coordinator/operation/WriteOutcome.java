@@ -44,7 +44,11 @@ public sealed interface WriteOutcome {
     }
 
     /** The write was not stored; {@code why} says what the client must do first. */
-    record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {}
+    record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {
+
+        public static final String FOREIGN_CONTEXT =
+                "the context is none that this cluster has given";
+    }
 
     /**
      * The condition of the write is false. The write was not stored, and will never appear.
