@@ -16,6 +16,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
@@ -126,14 +127,14 @@ public final class NodeProblemMonitor {
             add(
                     NodeProblem.MEMORY,
                     0,
-                    "The memory for keys is " + state + reaper.advice().forMemory() + ".");
+                    "The memory for keys is " + state + SpaceAdvice.of(store, reaper).forMemory() + ".");
         }
         String snapshot = store.upkeep().snapshotFailure();
         if (store.upkeep().isDiskFull()) {
             add(
                     NodeProblem.DISK_SPACE,
                     0,
-                    "The disk is full, so writes are refused" + reaper.advice().forDisk() + ".");
+                    "The disk is full, so writes are refused" + SpaceAdvice.of(store, reaper).forDisk() + ".");
         } else if (!snapshot.isEmpty()) {
             add("snapshot", LONG_MILLIS, "The snapshot of the index fails (" + snapshot + ").");
         }

@@ -1,6 +1,8 @@
 package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.storage.SpaceUsage;
+import dev.minidynamo.store.storage.StoreUpkeep;
+import dev.minidynamo.store.storage.WalStore;
 
 /**
  * Says what takes the space of a full node, and what helps. Each text continues a sentence such as
@@ -17,6 +19,11 @@ public record SpaceAdvice(
     private static final long MIN_DEAD_PERCENT = 5;
 
     private static final long MIB = 1 << 20;
+
+    public static SpaceAdvice of(WalStore store, TombstoneReaper reaper) {
+        StoreUpkeep upkeep = store.upkeep();
+        return new SpaceAdvice(upkeep.space(), reaper.obstacle(), upkeep.wouldRemovalFreeDisk(), upkeep.missingDiskBytes());
+    }
 
     public String forMemory() {
         boolean helps = space.indexBytes() - space.deadIndexBytes() < space.maxIndexBytes();

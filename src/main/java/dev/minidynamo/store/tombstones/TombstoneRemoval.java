@@ -22,7 +22,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.ToLongFunction;
 
 /**
  * One removal of some tombstones, led by a node that holds them, in five steps:
@@ -50,7 +49,7 @@ final class TombstoneRemoval {
     private final BackgroundRequests requests;
     private final FailureDetector failureDetector;
     private final TombstoneRequestHandler localHandler;
-    private final ToLongFunction<List<KeyVersion>> proposeRemoval;
+    private final RemovalProposer proposer;
     private final BiConsumer<Key, String> onKept;
     private final IntConsumer done;
 
@@ -58,7 +57,6 @@ final class TombstoneRemoval {
     private final long ringFingerprint;
 
     /**
-     * @param proposeRemoval chooses the time of the removal, and consents to it
      * @param onKept gets each key whose tombstone has to stay, with the reason
      * @param done gets the number of removed tombstones
      */
@@ -67,7 +65,7 @@ final class TombstoneRemoval {
             PurgeHorizon horizon,
             BackgroundRequests requests,
             TombstoneRequestHandler localHandler,
-            ToLongFunction<List<KeyVersion>> proposeRemoval,
+            RemovalProposer proposer,
             BiConsumer<Key, String> onKept,
             IntConsumer done) {
         this.self = nodeContext.self();
@@ -76,7 +74,7 @@ final class TombstoneRemoval {
         this.requests = requests;
         this.failureDetector = nodeContext.failureDetector();
         this.localHandler = localHandler;
-        this.proposeRemoval = proposeRemoval;
+        this.proposer = proposer;
         this.onKept = onKept;
         this.done = done;
         this.ringFingerprint = ring.fingerprint();
@@ -95,7 +93,7 @@ final class TombstoneRemoval {
     // ---- 2. all nodes confirm again, and consent
 
     private void confirmAgain(List<KeyVersion> tombstones) {
-        long removal = proposeRemoval.applyAsLong(tombstones);
+        long removal = proposer.propose(tombstones);
         confirmWithAll(tombstones, agreed -> announce(removal, agreed));
     }
 

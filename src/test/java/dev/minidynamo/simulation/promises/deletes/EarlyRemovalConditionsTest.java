@@ -29,6 +29,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.teaching.simulator.FolderCopy;
 
 import org.junit.jupiter.api.DisplayName;
@@ -131,7 +132,7 @@ class EarlyRemovalConditionsTest {
         story.disk(first).setCapacityBytes(0);
         story.delete(second, key(1), w(2));
         story.waitFor(seconds(3));
-        assertThat(story.node(first).reaper().advice().forDisk())
+        assertThat(SpaceAdvice.of(story.node(first).store(), story.node(first).reaper()).forDisk())
                 .isEqualTo(
                         "; delete keys, or free at least 1 MiB on the disk or in your disk quota");
 
@@ -222,7 +223,7 @@ class EarlyRemovalConditionsTest {
         story.delete(second, KEY, w(2));
 
         assertThatTheDeadEntryStays(KEY);
-        assertThat(story.node(second).reaper().advice().forMemory())
+        assertThat(SpaceAdvice.of(story.node(second).store(), story.node(second).reaper()).forMemory())
                 .contains("cannot be removed while node " + id(third) + " has not confirmed");
     }
 
@@ -378,7 +379,7 @@ class EarlyRemovalConditionsTest {
         writeWhileAllClocksAreAhead();
         story.delete(second, KEY, w(3));
 
-        assertThat(story.node(first).reaper().advice().forMemory())
+        assertThat(SpaceAdvice.of(story.node(first).store(), story.node(first).reaper()).forMemory())
                 .endsWith("because the clocks were ahead");
     }
 

@@ -27,6 +27,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.tombstones.SpaceAdvice;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import org.junit.jupiter.api.DisplayName;
@@ -146,7 +147,7 @@ class EarlyRemovalIsSafeTest {
                         story.node(N1).reaper().status().reaped()
                                 + story.node(N2).reaper().status().reaped())
                 .isZero();
-        assertThat(story.node(N1).reaper().advice().forMemory())
+        assertThat(SpaceAdvice.of(story.node(N1).store(), story.node(N1).reaper()).forMemory())
                 .endsWith("node n3 runs an older version");
 
         SimNodeTools.setSendsDeadEntryCost(story.machine(N3), true);
