@@ -127,14 +127,19 @@ public final class NodeProblemMonitor {
             add(
                     NodeProblem.MEMORY,
                     0,
-                    "The memory for keys is " + state + SpaceAdvice.of(store, reaper).forMemory() + ".");
+                    "The memory for keys is "
+                            + state
+                            + SpaceAdvice.of(store, reaper).forMemory()
+                            + ".");
         }
         String snapshot = store.upkeep().snapshotFailure();
         if (store.upkeep().isDiskFull()) {
             add(
                     NodeProblem.DISK_SPACE,
                     0,
-                    "The disk is full, so writes are refused" + SpaceAdvice.of(store, reaper).forDisk() + ".");
+                    "The disk is full, so writes are refused"
+                            + SpaceAdvice.of(store, reaper).forDisk()
+                            + ".");
         } else if (!snapshot.isEmpty()) {
             add("snapshot", LONG_MILLIS, "The snapshot of the index fails (" + snapshot + ").");
         }
@@ -188,7 +193,8 @@ public final class NodeProblemMonitor {
 
     /** An older release expects hidden keys on other owners, so anti-entropy with it never ends. */
     private void checkReleases() {
-        List<NodeId> older = ring.peersOf(self).stream().filter(capabilities::lacksConditions).toList();
+        List<NodeId> older =
+                ring.peersOf(self).stream().filter(capabilities::lacksConditions).toList();
         if (!older.isEmpty() && store.cells().hiddenEntries() > 0) {
             add(
                     NodeProblem.OLD_RELEASE,

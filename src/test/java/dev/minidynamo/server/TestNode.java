@@ -203,7 +203,8 @@ public final class TestNode implements AutoCloseable {
                         node,
                         coordinator,
                         versions,
-                        new PeerCapabilities(self, ring, /* horizon= */ null, config.ids(), _ -> {}),
+                        new PeerCapabilities(
+                                self, ring, /* horizon= */ null, config.ids(), _ -> {}),
                         new SplittableRandom());
         BatchCoordinator batches = new BatchCoordinator(node, coordinator, limits);
         ListCoordinator lists = new ListCoordinator(node, coordinator, versions, batches.window());

@@ -41,7 +41,12 @@ public final class PeerCapabilities {
     /** The ring for which the headers were last evaluated. */
     private long evaluatedRing;
 
-    public PeerCapabilities(NodeId self, Ring ring, PurgeHorizon horizon, List<NodeId> saved, Consumer<List<NodeId>> save) {
+    public PeerCapabilities(
+            NodeId self,
+            Ring ring,
+            PurgeHorizon horizon,
+            List<NodeId> saved,
+            Consumer<List<NodeId>> save) {
         this.self = self;
         this.ring = ring;
         this.horizon = horizon;

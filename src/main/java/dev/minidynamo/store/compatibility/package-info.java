@@ -15,7 +15,7 @@
  * <p>No header says whether a peer knows the requests for lists and for changes of the ring. An
  * older peer rejects them, and the sender gets a reply for which {@code Reply.isUnknownRequest} is
  * true. {@code PageRequester} then asks for a list in the older form, and {@code
- * RingChangeCoordinator} refuses the change.
+ * RingChangeCoordinator} refuses the change, unless it removes dead members.
  *
  * <p>{@code UpdateRequestHandler} answers the request with which older coordinators write siblings.
  *

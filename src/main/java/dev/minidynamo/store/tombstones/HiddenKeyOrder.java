@@ -37,8 +37,7 @@ final class HiddenKeyOrder {
      * cleared proposal is at least as old as the key's last ballot, whose expiry shows the real
      * time.
      */
-    static IndexEntry nextToRemove(
-            IndexedCellLog cells, IndexEntry dead, long deadBeforeMillis) {
+    static IndexEntry nextToRemove(IndexedCellLog cells, IndexEntry dead, long deadBeforeMillis) {
         if (HiddenKey.roleOf(dead.key()) != HiddenKey.BALLOT) {
             return dead;
         }

@@ -21,8 +21,10 @@ public record SpaceAdvice(
     private static final long MIB = 1 << 20;
 
     public static SpaceAdvice of(WalStore store, TombstoneReaper reaper) {
+        String obstacle = reaper.obstacle();
         StoreUpkeep upkeep = store.upkeep();
-        return new SpaceAdvice(upkeep.space(), reaper.obstacle(), upkeep.wouldRemovalFreeDisk(), upkeep.missingDiskBytes());
+        return new SpaceAdvice(
+                upkeep.space(), obstacle, upkeep.wouldRemovalFreeDisk(), upkeep.missingDiskBytes());
     }
 
     public String forMemory() {

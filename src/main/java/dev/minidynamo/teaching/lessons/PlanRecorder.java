@@ -275,7 +275,8 @@ public final class PlanRecorder implements SimClients.Invoker {
         QuorumMode mode = request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
         int quorum = request.quorum(node.ring().members().config());
         OperationOptions options =
-                OperationOptions.of(quorum, mode, TIMEOUT_MILLIS).withContext(read.get(request.node()));
+                OperationOptions.of(quorum, mode, TIMEOUT_MILLIS)
+                        .withContext(read.get(request.node()));
         RecordedClientHistory.Request recorded = begin(request, null);
         switch (request.verb()) {
             case PUT -> {

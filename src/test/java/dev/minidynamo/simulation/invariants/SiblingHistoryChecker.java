@@ -278,7 +278,8 @@ public final class SiblingHistoryChecker {
                 answers.expect(
                         cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
         OperationOptions options =
-                OperationOptions.of(cluster.spec.w(), write.mode, TIMEOUT_MILLIS).withContext(context);
+                OperationOptions.of(cluster.spec.w(), write.mode, TIMEOUT_MILLIS)
+                        .withContext(context);
         if (write.deletes) {
             coordinator.delete(write.key, options, done);
         } else {

@@ -37,7 +37,8 @@ class PeerCapabilitiesTest {
     @Test
     void aPeerVouchesOnlyForTheMembersOfItsOwnRing() {
         Ring ring = ringOf(N1, N2, N3);
-        PeerCapabilities capabilities = new PeerCapabilities(N1, ring, /* horizon= */ null, List.of(), _ -> {});
+        PeerCapabilities capabilities =
+                new PeerCapabilities(N1, ring, /* horizon= */ null, List.of(), _ -> {});
 
         capabilities.observe(n2VouchesFor(ringOf(N1, N2)));
         assertThat(capabilities.unreportedMembers()).containsExactly(N3);

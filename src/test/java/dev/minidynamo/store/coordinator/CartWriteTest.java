@@ -122,8 +122,7 @@ class CartWriteTest {
         Version asked = new Version(1, new NodeId("n1"), 0);
         Cell.Live value = new Cell.Live(asked, new byte[] {7}, "a/b", Cell.NEVER);
         Request.Update update = new Request.Update(Key.utf8("k" + cart), context.adding(value));
-        Siblings named =
-                (Siblings) ((Reply.Found) fixture.updates.assignVersion(update)).cell();
+        Siblings named = (Siblings) ((Reply.Found) fixture.updates.assignVersion(update)).cell();
         assertThat(named.values())
                 .extracting(Cell.Live::version)
                 .isEqualTo(List.of(named.version()));

@@ -174,8 +174,7 @@ class TwoMachinesUnderOneNameTest {
 
         assertThat(
                         story.happens(
-                                () ->
-                                        n1.node().capabilities().lacksConditions(oldN2.member.id()),
+                                () -> n1.node().capabilities().lacksConditions(oldN2.member.id()),
                                 seconds(5)))
                 .isFalse();
         assertThat(create(n1, key("seat"))).isWritten();

@@ -256,7 +256,8 @@ final class NotedCluster {
     }
 
     NotedCluster put(int node, String key, ValueToWrite what) {
-        OperationOptions options = OperationOptions.of(2, QuorumMode.SLOPPY, 2_000).withContext(seen);
+        OperationOptions options =
+                OperationOptions.of(2, QuorumMode.SLOPPY, 2_000).withContext(seen);
         node(node).node().coordinator().put(Key.utf8(key), what, options, _ -> {});
         return run(400);
     }

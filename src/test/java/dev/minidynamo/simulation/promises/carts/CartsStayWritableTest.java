@@ -61,7 +61,11 @@ class CartsStayWritableTest {
         int longestVector = 0;
         for (int write = 1; write <= 1_300; write++) {
             story.put(N1, cart, "v" + write, w(2).withContext(context));
-            story.runAt(N1, node -> others.forEach(other -> node.handler().handle(N1, other, _ -> {})));
+            story.runAt(
+                    N1,
+                    node ->
+                            others.forEach(other ->
+                                    node.handler().handle(node.options().self(), other, _ -> {})));
             story.waitFor(PERIOD_MILLIS);
             Siblings held = story.getCart(N1, cart, r(2));
             assertThat(held.values()).hasSize(1);

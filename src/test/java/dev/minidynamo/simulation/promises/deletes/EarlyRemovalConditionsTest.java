@@ -170,7 +170,9 @@ class EarlyRemovalConditionsTest {
                         ? cart.held().context()
                         : null;
         story.delete(
-                coordinator, key, OperationOptions.of(2, QuorumMode.SLOPPY, seconds(1)).withContext(context));
+                coordinator,
+                key,
+                OperationOptions.of(2, QuorumMode.SLOPPY, seconds(1)).withContext(context));
     }
 
     private void deleteWhileAHintHasTheValue(Key key) {
@@ -223,7 +225,9 @@ class EarlyRemovalConditionsTest {
         story.delete(second, KEY, w(2));
 
         assertThatTheDeadEntryStays(KEY);
-        assertThat(SpaceAdvice.of(story.node(second).store(), story.node(second).reaper()).forMemory())
+        assertThat(
+                        SpaceAdvice.of(story.node(second).store(), story.node(second).reaper())
+                                .forMemory())
                 .contains("cannot be removed while node " + id(third) + " has not confirmed");
     }
 
@@ -379,7 +383,9 @@ class EarlyRemovalConditionsTest {
         writeWhileAllClocksAreAhead();
         story.delete(second, KEY, w(3));
 
-        assertThat(SpaceAdvice.of(story.node(first).store(), story.node(first).reaper()).forMemory())
+        assertThat(
+                        SpaceAdvice.of(story.node(first).store(), story.node(first).reaper())
+                                .forMemory())
                 .endsWith("because the clocks were ahead");
     }
 

@@ -125,8 +125,7 @@ class BatchOperationTest {
         story.delayMessages(N1, N2, millis(300));
         story.delayMessages(N1, N3, millis(300));
         long deadline = story.node(N1).coordinator().versionMillis() + 100;
-        OperationOptions strict =
-                OperationOptions.of(2, STRICT, seconds(2)).withDeadline(deadline);
+        OperationOptions strict = OperationOptions.of(2, STRICT, seconds(2)).withDeadline(deadline);
         assertThat(run(List.of(store(0, 1, strict))).getFirst())
                 .isInstanceOf(WriteOutcome.Rejected.class)
                 .asString()
