@@ -34,7 +34,7 @@ import java.util.List;
 @DisplayName("P18: nodes take turns for a key only while its writers have rivals")
 class OnlyRivalsTakeTurnsTest {
 
-    private static final OperationOptions USUAL = new OperationOptions(2, STRICT, seconds(2));
+    private static final OperationOptions USUAL = OperationOptions.of(2, STRICT, seconds(2));
 
     private final Story story = Story.ofNodes(3).start();
     private final int keeper = story.preferenceList(SEAT).get(0);
