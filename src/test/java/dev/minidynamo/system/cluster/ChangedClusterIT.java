@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.MembersReport;
+import dev.minidynamo.cli.servers.NodeDataFolders;
 import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RunningProgram;
@@ -87,6 +89,10 @@ class ChangedClusterIT {
                         ring -> ring.settled() && condition.test(ring));
     }
 
+    private boolean n2HasNotedThatItLeft() {
+        return new NodeDataFolders(folder.path().resolve("data")).isFree(new NodeId("n2"));
+    }
+
     @Test
     void theClusterGrowsByTheFlagAndTakesTheSettingsOfAFile() {
         start("--config=none", "--port=" + port, "--nodes=1");
@@ -96,8 +102,7 @@ class ChangedClusterIT {
         press("nodes/n2/remove");
         awaitRing(ring -> ring.nodes().size() == 1);
         // Until then, the name n2 is not free for a new node.
-        await().atMost(PATIENCE)
-                .until(() -> folder.read("start1.log").contains("n2 has left the ring and ended"));
+        await().atMost(PATIENCE).until(this::n2HasNotedThatItLeft);
 
         start("--config=none", "--port=" + port, "--nodes=2");
         awaitRing(ring -> ring.nodes().size() == 2);
