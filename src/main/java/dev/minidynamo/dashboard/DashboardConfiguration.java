@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The Spring beans of the dashboard. {@code DashboardProcessConfiguration} declares those that
- * depend on the command, such as the {@link ProcessSupervisor}.
+ * The Spring beans of the dashboard. {@code DashboardApplication} declares those that depend on the
+ * command, such as the {@link ProcessSupervisor}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

@@ -9,7 +9,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
  * The Spring Boot application of one node. The program starts it for the flag {@code --id}, after
- * {@code NodeProcessConfiguration} has found the node's cluster and opened its data folder.
+ * {@code NodeProgram} has found the node's cluster and opened its data folder.
  */
 @SpringBootApplication(
         proxyBeanMethods = false,

@@ -1,10 +1,7 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.api.BuildVersion;
-import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.TlsSettings;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +39,6 @@ public abstract class AbstractServerCommand implements Callable<Integer> {
                 "Mini Dynamo " + build.number() + commit + ", Java " + Runtime.version()
             };
         }
-    }
-
-    static NodeClient nodeClient(Settings settings, TlsSettings tls) {
-        return new NodeClient(settings.secret(), settings.apiToken(), tls.context());
     }
 
     abstract void start(CommandLineFlags flags);

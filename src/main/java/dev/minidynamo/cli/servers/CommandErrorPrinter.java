@@ -2,6 +2,7 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.MavenAdvice;
 import dev.minidynamo.server.config.OperatingSystem;
 import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.store.storage.state.ForeignDirectoryException;
@@ -36,8 +37,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,11 +47,6 @@ public final class CommandErrorPrinter
         implements IExecutionExceptionHandler,
                 IParameterExceptionHandler,
                 SpringBootExceptionReporter {
-
-    /** The system property that pom.xml sets for {@code spring-boot:run}. */
-    static final String RUN_BY_MAVEN = "run-by-maven";
-
-    private static final Pattern LAST_FLAG = Pattern.compile("(?s).*(--[a-z][\\w./:=-]*\\w)");
 
     /** A variable that is often meant for another program. */
     private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
@@ -82,23 +76,7 @@ public final class CommandErrorPrinter
     }
 
     private static void printSentence(String sentence, PrintWriter err) {
-        err.println("mini-dynamo: " + TerminalText.escape(withMaven(sentence)));
-    }
-
-    /** Adds to advice that names a flag how to pass it if Maven runs the program. */
-    static String withMaven(String advice) {
-        return Boolean.getBoolean(RUN_BY_MAVEN)
-                ? withMaven(advice, OperatingSystem.CURRENT)
-                : advice;
-    }
-
-    static String withMaven(String advice, OperatingSystem system) {
-        Matcher flag = LAST_FLAG.matcher(advice);
-        // Without the quotes, PowerShell splits the argument at its first dot.
-        return flag.lookingAt()
-                ? "%s With Maven: %s spring-boot:run \"-Dspring-boot.run.arguments=%s\""
-                        .formatted(advice, system.mavenWrapper(), flag.group(1))
-                : advice;
+        err.println("mini-dynamo: " + TerminalText.escape(MavenAdvice.addTo(sentence)));
     }
 
     @Override

@@ -80,15 +80,10 @@ public final class MainCommand extends AbstractServerCommand {
                     StartCacheCommand.class,
                     AutoComplete.GenerateCompletion.class);
 
-    /** The Spring application of the dashboard. */
-    final Class<?> dashboard;
-
-    private MainCommand(Class<?> dashboard) {
-        this.dashboard = dashboard;
-    }
+    private MainCommand() {}
 
     /** Runs a command, and then ends the process unless the command has started a server. */
-    public static void run(Class<?> dashboard, String... args) {
+    public static void run(String... args) {
         // The texts are English, so numbers must be formatted in English too.
         Locale.setDefault(Locale.ENGLISH);
         ProcessKind kind = ProcessKind.of(args);
@@ -96,7 +91,7 @@ public final class MainCommand extends AbstractServerCommand {
             prepareServer();
         }
         OptimisingCompilerSwitch.setFor(kind);
-        int status = execute(dashboard, args);
+        int status = execute(args);
         if (status != RUNNING) {
             if (!kind.isServer()) {
                 TimeLimitedHttpClient.shutdownAll();
@@ -119,9 +114,9 @@ public final class MainCommand extends AbstractServerCommand {
     }
 
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
-    private static int execute(Class<?> dashboard, String... args) {
+    private static int execute(String... args) {
         try {
-            return commandLine(dashboard, args)
+            return commandLine(args)
                     .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
         } catch (CommandException e) {
             return CommandErrorPrinter.print(e, ArgumentCharsetDecoder.writer(System.err));
@@ -131,15 +126,15 @@ public final class MainCommand extends AbstractServerCommand {
     @Override
     void start(CommandLineFlags flags) {
         if (flags.has("id")) {
-            NodeProcessConfiguration.run(flags);
+            new NodeProgram(flags).run();
         } else {
-            LocalCluster.run(dashboard, flags);
+            new ClusterProgram(flags).run();
         }
     }
 
     /** Returns the Picocli command line for these arguments, with our error messages. */
-    public static CommandLine commandLine(Class<?> dashboard, String... args) {
-        CommandLine line = new CommandLine(new MainCommand(dashboard));
+    public static CommandLine commandLine(String... args) {
+        CommandLine line = new CommandLine(new MainCommand());
         commandsFor(args).forEach(line::addSubcommand);
         new FlagDefinitions(line.getCommandSpec()).addClusterFlags();
         line.getSubcommands().values().forEach(MainCommand::complete);

@@ -2,6 +2,7 @@ package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.cli.setup.ListenAddressResolver;
+import dev.minidynamo.cli.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DefaultCluster;
@@ -91,10 +92,7 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
         List<NodeId> members;
         try {
             members =
-                    fetchRing(
-                                    others,
-                                    AbstractServerCommand.nodeClient(settings, tls),
-                                    REFRESH_TIMEOUT)
+                    fetchRing(others, ServerProgram.nodeClient(settings, tls), REFRESH_TIMEOUT)
                             .config()
                             .ids();
         } catch (CommandException noAnswer) {
@@ -136,7 +134,7 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
             found =
                     fetchRing(
                             settings.seeds(),
-                            AbstractServerCommand.nodeClient(settings, tls),
+                            ServerProgram.nodeClient(settings, tls),
                             JOIN_TIMEOUT);
         } catch (CommandException noAnswer) {
             ClusterConfig first = isDefault ? defaultNamedBySeeds(id, settings, environment) : file;
@@ -200,7 +198,7 @@ record StartupMembership(ClusterConfig cluster, Source source, Member self, bool
             ClusterConfig now =
                     fetchRing(
                                     settings.seeds(),
-                                    AbstractServerCommand.nodeClient(settings, tls),
+                                    ServerProgram.nodeClient(settings, tls),
                                     REFRESH_TIMEOUT)
                             .config();
             return now.cluster().equals(saved.cluster())

@@ -2,7 +2,6 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.cli.servers.AbstractServerCommand;
 import dev.minidynamo.cli.servers.MainCommand;
 
@@ -14,7 +13,7 @@ class ProcessKindTest {
 
     @Test
     void exactlyTheCommandsThatStartServersRunFromACopy() {
-        MainCommand.commandLine(MiniDynamoApplication.class)
+        MainCommand.commandLine()
                 .getSubcommands()
                 .forEach((name, command) ->
                         assertThat(ProcessKind.of(name, "--json").isServer())

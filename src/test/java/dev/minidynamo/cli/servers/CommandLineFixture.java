@@ -2,7 +2,6 @@ package dev.minidynamo.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +39,7 @@ public abstract class CommandLineFixture {
     }
 
     protected int run(String... arguments) {
-        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class, arguments);
+        CommandLine line = MainCommand.commandLine(arguments);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         return line.execute(CommandLineFlags.normalise(arguments));

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.MiniDynamoApplication;
+import dev.minidynamo.server.config.MavenAdvice;
 import dev.minidynamo.server.config.OperatingSystem;
 import dev.minidynamo.server.runtime.FileDisk;
 
@@ -218,9 +218,7 @@ class CommandLineTest extends CommandLineFixture {
 
     @Test
     void aCommandStartsWithoutTheOptionsOfTheOthers() {
-        assertThat(
-                        MainCommand.commandLine(MiniDynamoApplication.class, "get", "put")
-                                .getSubcommands())
+        assertThat(MainCommand.commandLine("get", "put").getSubcommands())
                 .containsKey("get")
                 .doesNotContainKeys("put", "agent");
     }
@@ -273,11 +271,11 @@ class CommandLineTest extends CommandLineFixture {
 
     @Test
     void adviceShowsHowToPassAFlagThroughMaven() {
-        System.setProperty(CommandErrorPrinter.RUN_BY_MAVEN, "true");
+        System.setProperty(MavenAdvice.RUN_BY_MAVEN, "true");
         try {
             assertThat(run("--nods=5")).isEqualTo(2);
         } finally {
-            System.clearProperty(CommandErrorPrinter.RUN_BY_MAVEN);
+            System.clearProperty(MavenAdvice.RUN_BY_MAVEN);
         }
         assertOneSentence(
                 "unknown flag --nods; did you mean --nodes? With Maven: "

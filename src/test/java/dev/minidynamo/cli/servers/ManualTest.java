@@ -3,7 +3,6 @@ package dev.minidynamo.cli.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
@@ -50,9 +49,7 @@ class ManualTest {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments =
                         CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
-                assertThatCode(() ->
-                                MainCommand.commandLine(MiniDynamoApplication.class)
-                                        .parseArgs(arguments))
+                assertThatCode(() -> MainCommand.commandLine().parseArgs(arguments))
                         .as(command.group())
                         .doesNotThrowAnyException();
                 commands++;
@@ -72,9 +69,7 @@ class ManualTest {
                         .getFirst();
 
         ParseResult parsed =
-                MainCommand.commandLine(MiniDynamoApplication.class)
-                        .parseArgs(start.group(2).split(" "))
-                        .subcommand();
+                MainCommand.commandLine().parseArgs(start.group(2).split(" ")).subcommand();
 
         assertThat(parsed.commandSpec().name()).isEqualTo(command);
         assertThat(parsed.unmatched()).isEmpty();

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.servers;
 
-import dev.minidynamo.cli.setup.SpringApplicationSetup;
 import dev.minidynamo.server.NodeApplication;
 import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** Prepares a {@link NodeApplication} that a Spring Boot test starts instead of the command. */
@@ -35,14 +36,14 @@ public final class NodeTestSetup {
         sources.remove(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
         sources.addLast(new MapPropertySource("singleNode", singleNode()));
         new AnnotatedBeanDefinitionReader((GenericApplicationContext) context)
-                .register(NodeProcessConfiguration.class);
-        SpringApplicationSetup setup = NodeProcessConfiguration::prepare;
+                .register(NodeProgram.Beans.class);
+        NodeProgram program = new NodeProgram(new CommandLineFlags(Map.of(), List.of()));
         if (!"0".equals(context.getEnvironment().getProperty(PORT))) {
-            setup.initialize(context);
+            program.initialize((GenericApplicationContext) context);
             return;
         }
         sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, "")));
-        setup.initialize(context);
+        program.initialize((GenericApplicationContext) context);
         sources.addFirst(new MapPropertySource("randomPort", Map.of(PORT, 0)));
     }
 

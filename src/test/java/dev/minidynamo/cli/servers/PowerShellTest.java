@@ -5,6 +5,7 @@ import static dev.minidynamo.server.config.OperatingSystem.WINDOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.server.config.MavenAdvice;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +84,7 @@ class PowerShellTest {
 
     @Test
     void theAdviceOfTheProgramAndOfTheManualCanBePasted() throws IOException {
-        String advice = CommandErrorPrinter.withMaven("Use --port=8090.", WINDOWS);
+        String advice = MavenAdvice.addTo("Use --port=8090.", WINDOWS);
         List<String> commands = new ArrayList<>(List.of(advice.replaceFirst(".*With Maven: ", "")));
         List<String> expected =
                 new ArrayList<>(

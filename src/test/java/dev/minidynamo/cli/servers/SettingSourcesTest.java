@@ -3,7 +3,6 @@ package dev.minidynamo.cli.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
@@ -50,7 +49,7 @@ import java.util.stream.Stream;
 @Tag("slow")
 class SettingSourcesTest {
 
-    private static final CommandLine PROGRAM = MainCommand.commandLine(MiniDynamoApplication.class);
+    private static final CommandLine PROGRAM = MainCommand.commandLine();
 
     private static final String NODES =
             """

@@ -1,6 +1,5 @@
 package dev.minidynamo.system.hosted;
 
-import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.cli.servers.MainCommand;
 import dev.minidynamo.dashboard.process.RunningNode;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -81,7 +80,7 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
                     SpringApplication.withHook(
                             new HostedSpring(variables, this::prepare),
                             () ->
-                                    MainCommand.commandLine(MiniDynamoApplication.class, words)
+                                    MainCommand.commandLine(words)
                                             .execute(CommandLineFlags.normalise(words)));
             started.complete(null);
             if (result >= 0) { // it was a command, or the start was refused

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.cli.setup.BrowserServer;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
@@ -7,30 +8,25 @@ import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.ClusterConfig;
 
-import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 import java.util.List;
 
-/** The beans that connect a dashboard to its cluster. */
-@Configuration(proxyBeanMethods = false)
+/** The Spring Boot application of the dashboard, with the beans that connect it to its cluster. */
+@SpringBootApplication(
+        scanBasePackages = {"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"},
+        proxyBeanMethods = false)
 @Import({CommonConfiguration.class, DashboardServerConfiguration.class})
-public class DashboardProcessConfiguration {
+public class DashboardApplication {
 
     /**
-     * What {@link LocalCluster} or {@link DashboardCommand} has prepared before the beans are
-     * created, so that the nodes start while the dashboard is still loading.
-     *
-     * @param launcher null if agents run the nodes
+     * What the program has prepared before the beans are created, so that the nodes start while the
+     * dashboard is still loading.
      */
-    record Startup(
-            ClusterConfig cluster,
-            NodeClient http,
-            ProcessSupervisor supervisor,
-            @Nullable NodeProcessLauncher launcher) {}
+    public record Startup(ClusterConfig cluster, NodeClient http, ProcessSupervisor supervisor) {}
 
     @Bean
     ClusterConfig clusterConfig(Startup startup) {
@@ -51,6 +47,6 @@ public class DashboardProcessConfiguration {
     ControlAccessFilter controlAccessFilter(
             Settings settings, Environment environment, ClusterConfig cluster) {
         List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
-        return DashboardCommand.accessFilter(settings, environment, hosts);
+        return BrowserServer.accessFilter(settings, environment, hosts);
     }
 }

@@ -4,7 +4,7 @@ import dev.minidynamo.cli.setup.ListenAddressResolver;
 import dev.minidynamo.cli.setup.OpenPort;
 import dev.minidynamo.cli.setup.PortCheck;
 import dev.minidynamo.cli.setup.PortRequirements;
-import dev.minidynamo.cli.setup.SpringApplicationSetup;
+import dev.minidynamo.cli.setup.ServerProgram;
 import dev.minidynamo.server.JoinTask;
 import dev.minidynamo.server.NodeApplication;
 import dev.minidynamo.server.NodeAssemblyCustomizer;
@@ -31,7 +31,6 @@ import dev.minidynamo.teaching.node.ReplayNotesController;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -44,54 +43,59 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Starts the {@link NodeApplication} in this process, and declares what it needs as beans. */
-@Configuration(proxyBeanMethods = false)
-@Import({CommonConfiguration.class, EagerBeans.class, NodeNotes.class, ReplayNotesController.class})
-final class NodeProcessConfiguration {
+/** One node: the {@link NodeApplication}, with its place in the cluster and its data folder. */
+public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeProcessConfiguration.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeProgram.class);
     private static final String PORT_RESERVATION = "heldPort";
 
     /** What {@link #prepare} has read and opened before the beans are created. */
     record Startup(StartupMembership membership, TlsSettings tls, FileDisk disk) {}
 
-    private NodeProcessConfiguration() {}
+    /** The beans that the {@link NodeApplication} expects. */
+    @Configuration(proxyBeanMethods = false)
+    @Import({
+        CommonConfiguration.class,
+        EagerBeans.class,
+        NodeNotes.class,
+        ReplayNotesController.class
+    })
+    static class Beans {
 
-    @Bean
-    static ClusterConfig clusterConfig(Startup startup) {
-        return startup.membership().cluster();
+        @Bean
+        ClusterConfig clusterConfig(Startup startup) {
+            return startup.membership().cluster();
+        }
+
+        @Bean
+        NodesFileDifference.Source clusterConfigSource(Startup startup) {
+            return startup.membership().source();
+        }
+
+        @Bean
+        TlsSettings tlsSettings(Startup startup) {
+            return startup.tls();
+        }
+
+        @Bean
+        FileDisk disk(Startup startup) {
+            return startup.disk();
+        }
+
+        @Bean
+        NodeAssemblyCustomizer nodeWithNotes(NodeNotes notes) {
+            return notes::assembly;
+        }
     }
 
-    @Bean
-    static NodesFileDifference.Source clusterConfigSource(Startup startup) {
-        return startup.membership().source();
+    public NodeProgram(CommandLineFlags flags) {
+        super(flags, NodeApplication.class, Beans.class);
     }
 
-    @Bean
-    static TlsSettings tlsSettings(Startup startup) {
-        return startup.tls();
-    }
-
-    @Bean
-    static FileDisk disk(Startup startup) {
-        return startup.disk();
-    }
-
-    @Bean
-    static NodeAssemblyCustomizer nodeWithNotes(NodeNotes notes) {
-        return notes::assembly;
-    }
-
-    static void run(CommandLineFlags flags) {
-        ApplicationContext context =
-                SpringApplicationSetup.run(
-                        new SpringApplication(
-                                NodeApplication.class, NodeProcessConfiguration.class),
-                        flags,
-                        /* wholeCluster= */ false,
-                        NodeProcessConfiguration::prepare);
+    @Override
+    protected void started(Startup startup, ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
-        StartupMembership membership = context.getBean(Startup.class).membership();
+        StartupMembership membership = startup.membership();
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddressResolver.of(context.getEnvironment());
             OpenPort port = context.getBean(PortCheck.class).port();
@@ -115,7 +119,8 @@ final class NodeProcessConfiguration {
         }
     }
 
-    static Startup prepare(Settings settings, GenericApplicationContext context) {
+    @Override
+    protected Startup prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
         StartupMembership membership = findMembership(settings, tls, context);
         ClusterConfig cluster = membership.cluster();
