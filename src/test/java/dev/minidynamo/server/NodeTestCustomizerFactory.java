@@ -1,6 +1,6 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.cli.servers.NodeTestSetup;
+import dev.minidynamo.app.node.NodeTestSetup;
 import dev.minidynamo.server.config.ApiProperties;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;

@@ -3,8 +3,8 @@ package dev.minidynamo.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.minidynamo.app.node.NodeTestSetup;
 import dev.minidynamo.cli.servers.CommandErrorPrinter;
-import dev.minidynamo.cli.servers.NodeTestSetup;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 

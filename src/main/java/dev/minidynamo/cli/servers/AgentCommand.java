@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.app.agent.AgentProgram;
 import dev.minidynamo.server.config.CommandLineFlags;
 
 import picocli.CommandLine.Command;

@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.app.cluster.ClusterProgram;
+import dev.minidynamo.app.node.NodeProgram;
 import dev.minidynamo.cli.commands.BenchCommand;
 import dev.minidynamo.cli.commands.DeleteCommand;
 import dev.minidynamo.cli.commands.ExplainCommand;

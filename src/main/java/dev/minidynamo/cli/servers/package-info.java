@@ -1,6 +1,6 @@
 /**
- * The commands that start servers. {@code MainCommand} reads the command line. It runs a {@code
- * LocalCluster}, one {@code NodeApplication}, or the command that the user has named.
+ * {@code MainCommand} reads the command line. A command that starts a server is one call of a
+ * program in the package {@code app}.
  */
 @NullMarked
 package dev.minidynamo.cli.servers;

@@ -27,7 +27,7 @@ public final class NodeNotes {
     }
 
     /** Returns the buffer, or null if the node takes no notes. */
-    @Nullable ReplayNoteBuffer buffer() {
+    public @Nullable ReplayNoteBuffer buffer() {
         return buffer;
     }
 

@@ -1,4 +1,4 @@
-/** Lets the node take notes for the replays of the dashboard, and serves them. */
+/** Lets a node take notes for the replays of the dashboard. */
 @NullMarked
 package dev.minidynamo.teaching.node;
 

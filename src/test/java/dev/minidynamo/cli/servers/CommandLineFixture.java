@@ -45,11 +45,11 @@ public abstract class CommandLineFixture {
         return line.execute(CommandLineFlags.normalise(arguments));
     }
 
-    String cluster(String address) throws IOException {
+    protected String cluster(String address) throws IOException {
         return write("{\"id\":\"n1\",\"addr\":\"%s\"}".formatted(address));
     }
 
-    String cluster(String address, String agent) throws IOException {
+    protected String cluster(String address, String agent) throws IOException {
         return write("{\"id\":\"n1\",\"addr\":\"%s\",\"agent\":\"%s\"}".formatted(address, agent));
     }
 

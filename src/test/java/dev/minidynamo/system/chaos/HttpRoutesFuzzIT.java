@@ -92,7 +92,7 @@ class HttpRoutesFuzzIT {
     void ofANode() throws Exception {
         List<Route> routes =
                 routes(
-                        List.of("server", "teaching.node"),
+                        List.of("server", "app.node"),
                         "/actuator/health/**",
                         "/actuator/metrics/**");
         assertThat(routes).hasSizeGreaterThan(30);
@@ -106,7 +106,7 @@ class HttpRoutesFuzzIT {
 
     @Test
     void ofAnAgent() throws Exception {
-        fuzz(agentPort, routes(List.of("cli.servers"), "/actuator/metrics/**"));
+        fuzz(agentPort, routes(List.of("app.agent"), "/actuator/metrics/**"));
         assertClean("agent.log");
     }
 

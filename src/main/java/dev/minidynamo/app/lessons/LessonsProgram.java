@@ -1,0 +1,64 @@
+package dev.minidynamo.app.lessons;
+
+import dev.minidynamo.app.setup.BrowserServer;
+import dev.minidynamo.app.setup.CommonConfiguration;
+import dev.minidynamo.app.setup.ServerProgram;
+import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.TlsSettings;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import java.util.List;
+
+/** The lessons, without a dashboard or nodes. */
+public final class LessonsProgram extends ServerProgram<TlsSettings> {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @ComponentScan("dev.minidynamo.teaching.web.lessons")
+    @Import({
+        CommonConfiguration.class,
+        SecurityHeadersFilter.class,
+        DashboardServerConfiguration.class
+    })
+    static class Application implements WebMvcConfigurer {
+
+        @Bean
+        ControlAccessFilter controlAccessFilter(Settings settings, Environment environment) {
+            return BrowserServer.accessFilter(settings, environment, List.of());
+        }
+
+        @Override
+        public void addViewControllers(ViewControllerRegistry registry) {
+            registry.addRedirectViewController("/", "simulate").setStatusCode(HttpStatus.FOUND);
+        }
+    }
+
+    public LessonsProgram(CommandLineFlags flags) {
+        super(flags, Application.class);
+    }
+
+    @Override
+    protected TlsSettings prepare(Settings settings, GenericApplicationContext context) {
+        return BrowserServer.listen(settings, "the time machine", context);
+    }
+
+    @Override
+    protected void started(TlsSettings tls, ApplicationContext context) {
+        System.out.println("Lessons: " + BrowserServer.url(context) + "/simulate");
+    }
+}

@@ -1,0 +1,264 @@
+package dev.minidynamo.app.members;
+
+import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
+import dev.minidynamo.store.membership.NodesFileRingChange;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.offline.OfflineFolder;
+import dev.minidynamo.store.storage.offline.OfflineFolderReader;
+import dev.minidynamo.store.storage.state.RingFile;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
+import tools.jackson.core.JacksonException;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The data folders of a cluster that runs entirely on this machine, one for each node. */
+public record NodeDataFolders(Path root) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeDataFolders.class);
+
+    /** The folder for the folders of removed nodes whose names are used again. */
+    private static final String FORMER = "former-nodes";
+
+    /** The memory for checking that a folder has no keys. A folder that needs more is kept. */
+    private static final long MAX_KEY_BYTES = 16 << 20;
+
+    public Path of(NodeId node) {
+        return root.resolve(node.value());
+    }
+
+    /** Fails if a node already runs with one of the folders. */
+    public void requireUnused() {
+        for (Path folder : all()) {
+            try {
+                FileDisk.lockHolder(folder).ifPresent(this::refuse);
+            } catch (IOException unreadable) {
+                // The node reports this when it starts.
+            }
+        }
+    }
+
+    private void refuse(ProcessHandle node) {
+        ProcessHandle program =
+                node.parent().filter(parent -> supervises(parent.info(), node.info())).orElse(node);
+        throw new CommandException(
+                CommandException.UNAVAILABLE,
+                "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
+                        .formatted(root.toAbsolutePath(), program.pid()));
+    }
+
+    /**
+     * Whether the parent of a node would start it again. On Windows, Java reports only the
+     * executable of a process; a supervisor starts its nodes with its own.
+     */
+    static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
+        return node.commandLine()
+                .map(line -> line.contains("--supervised"))
+                .orElseGet(() ->
+                        node.command().isPresent() && node.command().equals(parent.command()));
+    }
+
+    /**
+     * Fails if the nodes would refuse a file because it lacks members, and these have their folders
+     * here. They would not be started, so many keys could not be read.
+     */
+    public void requireNoDataLeftOut(Membership last, ClusterConfig file) {
+        List<NodeId> leftOut =
+                last.config().ids().stream()
+                        .filter(node -> !file.ids().contains(node) && Files.exists(of(node)))
+                        .toList();
+        String refusal = new NodesFileRingChange(file).refusal(last, Set.of(), _ -> false);
+        if (!leftOut.isEmpty() && !refusal.isEmpty()) {
+            throw new CommandException(
+                    "nodes.json lacks the nodes %s, which hold data in %s. List all %d nodes in it. To have fewer, remove nodes while the cluster runs."
+                            .formatted(
+                                    leftOut, root.toAbsolutePath(), last.config().nodes().size()));
+        }
+    }
+
+    /** Whether each member that the file lists has its folder here. */
+    public boolean hasAllThatAreListed(Membership last, ClusterConfig file) {
+        return file.ids().stream().filter(last::contains).allMatch(node -> Files.exists(of(node)));
+    }
+
+    /** Returns the folders in {@link #root}, which may not exist. */
+    private List<Path> all() {
+        if (!Files.isDirectory(root)) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(root)) {
+            return folders.toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the newest ring that a node of this cluster has saved, or null if there is none. */
+    public @Nullable Membership newestRing(String cluster) {
+        return all().stream()
+                .map(NodeDataFolders::ring)
+                .filter(Objects::nonNull)
+                .filter(ring -> ring.config().cluster().equals(cluster))
+                .max(Comparator.comparingLong(Membership::epoch))
+                .orElse(null);
+    }
+
+    /** Whether one of the folders has data of this cluster. */
+    public boolean hasDataOf(String cluster) {
+        return all().stream().anyMatch(folder -> hasDataOf(cluster, folder));
+    }
+
+    /** Whether a folder has data of this cluster. A backup names it only in its ring. */
+    public static boolean hasDataOf(String cluster, Path folder) {
+        try {
+            String identity = Files.readString(folder.resolve("node.json"));
+            return JsonMapping.MAPPER
+                    .readTree(identity)
+                    .path("cluster")
+                    .asString("")
+                    .equals(cluster);
+        } catch (IOException | JacksonException missingOrDamaged) {
+            Membership saved = ring(folder);
+            return saved != null && saved.config().cluster().equals(cluster);
+        }
+    }
+
+    /** Returns the ring that a node saved last, or null if it has saved none. */
+    public static @Nullable Membership ring(Path folder) {
+        try {
+            return RingFile.decode(Files.readAllBytes(folder.resolve(RingFile.NAME)));
+        } catch (IOException none) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the cluster with the members of the saved ring {@code last}, and with the addresses
+     * and settings in nodes.json. It is called if users have added or removed members, because
+     * nodes.json then does not list the current ones. If the addresses in the file have changed,
+     * the local nodes that are not in the file move to the free ports after them. For example, if
+     * the file moves n1, n2 and n3 to the ports 9101 to 9103, n4 moves to 9104.
+     */
+    public ClusterConfig members(Membership last, ClusterConfig file) {
+        List<Member> before = last.config().nodes();
+        List<Member> nodes = new ArrayList<>();
+        for (Member node : before) {
+            if (file.ids().contains(node.id())) {
+                nodes.add(node.at(file.member(node.id())));
+            }
+        }
+        boolean moved = !before.containsAll(nodes) || !last.displacedBy(file).isEmpty();
+        for (Member node : before) {
+            if (!file.ids().contains(node.id())) {
+                boolean moves = moved && Files.exists(of(node.id()));
+                nodes.add(moves ? withNextFreePort(node, nodes, file) : node);
+            }
+        }
+        try {
+            return last.config().withNodes(nodes).withSettingsOf(file);
+        } catch (IllegalArgumentException taken) {
+            throw new CommandException(taken.getMessage() + ".");
+        }
+    }
+
+    private static Member withNextFreePort(Member node, List<Member> nodes, ClusterConfig file) {
+        HostPort free =
+                HostPort.nextFreeAfter(
+                        Stream.concat(nodes.stream(), file.nodes().stream()).toList());
+        return free == null
+                ? node
+                : new Member(node.id(), free.toString(), node.zone(), node.agent());
+    }
+
+    /**
+     * Writes the addresses of the members to the ring files of the nodes, before the nodes start.
+     * If a member is not in nodes.json, the other nodes know its address only from their ring
+     * files.
+     */
+    public void update(ClusterConfig members) {
+        for (NodeId node : members.ids()) {
+            Membership saved = ring(of(node));
+            if (saved != null // otherwise the node gets the newest ring from other nodes
+                    && Set.copyOf(saved.config().ids()).equals(Set.copyOf(members.ids()))
+                    && !saved.updatedBy(members).equals(saved)) {
+                write(node, saved.updatedBy(members));
+            }
+        }
+    }
+
+    private void write(NodeId node, Membership ring) {
+        try (FileDisk disk = FileDisk.open(of(node))) {
+            new RingFile(disk).write(ring);
+        } catch (DataDirectoryInUseException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(
+                    "%s cannot be written: %s."
+                            .formatted(of(node).resolve(RingFile.NAME), CommandException.cause(e)));
+        }
+    }
+
+    /**
+     * Whether a new node can use this name: no folder has the name, or its node has left the ring.
+     */
+    public boolean isFree(NodeId node) {
+        return !Files.exists(of(node)) || hasLeft(node);
+    }
+
+    /**
+     * Whether the node has left the ring. As its last step, a leaving node saves a ring without
+     * itself.
+     */
+    private boolean hasLeft(NodeId node) {
+        Membership last = ring(of(node));
+        return last != null && !last.contains(node);
+    }
+
+    /**
+     * Frees the name of a node that has left the ring. Its folder is deleted if it has no keys, and
+     * otherwise moved to {@link #FORMER}: a node that was removed as dead has handed nothing over,
+     * and no node hands over what it has set aside.
+     */
+    public void clear(NodeId node) throws IOException {
+        if (!hasLeft(node)) {
+            return;
+        }
+        if (hasNoKeys(of(node))) {
+            FileSystemUtils.deleteRecursively(of(node));
+        } else {
+            Path former = Files.createDirectories(root.resolve(FORMER));
+            Path kept =
+                    Files.move(of(node), former.resolve(node + "-" + System.currentTimeMillis()));
+            LOG.warn("The folder of the former {} may have keys, so it is now {}.", node, kept);
+        }
+    }
+
+    private static boolean hasNoKeys(Path path) throws IOException {
+        OfflineFolder folder = OfflineFolder.open(new ReadOnlyFileDisk(path));
+        try (OfflineFolderReader reader =
+                new OfflineFolderReader(List.of(folder), new byte[0], MAX_KEY_BYTES, _ -> {})) {
+            return reader.isKnownToBeEmpty() && folder.damage().isEmpty();
+        }
+    }
+}

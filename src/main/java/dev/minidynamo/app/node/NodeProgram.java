@@ -1,0 +1,234 @@
+package dev.minidynamo.app.node;
+
+import dev.minidynamo.app.members.NodeDataFolders;
+import dev.minidynamo.app.members.StartupMembership;
+import dev.minidynamo.app.setup.CommonConfiguration;
+import dev.minidynamo.app.setup.ListenAddressResolver;
+import dev.minidynamo.app.setup.NodeProcessLauncher;
+import dev.minidynamo.app.setup.OpenPort;
+import dev.minidynamo.app.setup.PortCheck;
+import dev.minidynamo.app.setup.PortRequirements;
+import dev.minidynamo.app.setup.ServerProgram;
+import dev.minidynamo.server.JoinTask;
+import dev.minidynamo.server.NodeApplication;
+import dev.minidynamo.server.NodeAssemblyCustomizer;
+import dev.minidynamo.server.config.ApiProperties;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.EagerBeans;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.server.gate.ActuatorPaths;
+import dev.minidynamo.server.gate.NodeRoute;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ServerProcess;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.membership.NodesFileDifference;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.node.NodeNotes;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** One node: the {@link NodeApplication}, with its place in the cluster and its data folder. */
+public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeProgram.class);
+    private static final String PORT_RESERVATION = "heldPort";
+
+    /** What {@link #prepare} has read and opened before the beans are created. */
+    record Startup(StartupMembership membership, TlsSettings tls, FileDisk disk) {}
+
+    /** The beans that the {@link NodeApplication} expects. */
+    @Configuration(proxyBeanMethods = false)
+    @Import({
+        CommonConfiguration.class,
+        EagerBeans.class,
+        NodeNotes.class,
+        ReplayNotesController.class
+    })
+    static class Beans {
+
+        @Bean
+        ClusterConfig clusterConfig(Startup startup) {
+            return startup.membership().cluster();
+        }
+
+        @Bean
+        NodesFileDifference.Source clusterConfigSource(Startup startup) {
+            return startup.membership().source();
+        }
+
+        @Bean
+        TlsSettings tlsSettings(Startup startup) {
+            return startup.tls();
+        }
+
+        @Bean
+        FileDisk disk(Startup startup) {
+            return startup.disk();
+        }
+
+        @Bean
+        NodeAssemblyCustomizer nodeWithNotes(NodeNotes notes) {
+            return notes::assembly;
+        }
+    }
+
+    public NodeProgram(CommandLineFlags flags) {
+        super(flags, NodeApplication.class, Beans.class);
+    }
+
+    @Override
+    protected void started(Startup startup, ApplicationContext context) {
+        Settings settings = context.getBean(Settings.class);
+        StartupMembership membership = startup.membership();
+        if (!settings.supervised()) { // otherwise the parent process reports that the node is up
+            HostPort listen = ListenAddressResolver.of(context.getEnvironment());
+            OpenPort port = context.getBean(PortCheck.class).port();
+            if (port.tls() && settings.tls() == null) {
+                LOG.warn(
+                        "server.ssl applies only to clients. Before another node joins, replace it"
+                                + " by the setting tls.");
+            }
+            LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
+        }
+        Node node = context.getBean(Node.class);
+        if (membership.joins()) {
+            EventLoop loop = context.getBean(EventLoop.class);
+            ServerProcess process = context.getBean(ServerProcess.class);
+            loop.execute(new JoinTask(node, loop, membership.self(), process)::requestJoin);
+        } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
+            LOG.warn(
+                    "{} was removed from the ring and serves no keys. To join again, move its"
+                            + " data folder away; export --data-dir can still read it.",
+                    settings.id());
+        }
+    }
+
+    @Override
+    protected Startup prepare(Settings settings, GenericApplicationContext context) {
+        TlsSettings tls = TlsSettings.read(settings, context);
+        StartupMembership membership = findMembership(settings, tls, context);
+        ClusterConfig cluster = membership.cluster();
+        NodeId self = membership.self().id();
+        if (settings.supervised()) {
+            ParentProcessWatcher.start(settings.drain());
+        } else if (!cluster.quorumsOverlap()) {
+            LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
+        }
+        HostPort listen =
+                ListenAddressResolver.orUsual(
+                        settings,
+                        context.getEnvironment(),
+                        HostPort.parse(membership.self().address()));
+        if (!context.containsBean(PORT_RESERVATION)) {
+            settings.requireFree(listen, "node " + self);
+        }
+        ListenAddressResolver.movedWarning(settings, listen, membership.self())
+                .ifPresent(LOG::warn);
+        warnOfOldData(settings, self);
+        warnOfTokenWithoutSecret(settings);
+        checkActuator(context.getEnvironment());
+        ApiProperties.applyTo(context.getEnvironment());
+        ListenAddressResolver.set(context, listen, tls);
+        PortCheck.addTo(context, PortRequirements.of(tls, !isAlone(settings, membership)));
+        return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
+    }
+
+    /** Whether only clients call this node: it has no parent process, and knows no other node. */
+    private static boolean isAlone(Settings settings, StartupMembership membership) {
+        if (settings.supervised()
+                || membership.joins()
+                || membership.cluster().nodes().size() > 1) {
+            return false;
+        }
+        Membership saved = NodeDataFolders.ring(settings.dataOf(membership.self().id()));
+        return saved == null || saved.ofFiles() || saved.config().nodes().size() == 1;
+    }
+
+    private static void warnOfTokenWithoutSecret(Settings settings) {
+        String token = settings.apiToken();
+        if (token != null && !token.isEmpty() && settings.secrets().isEmpty()) {
+            LOG.warn(
+                    "The API token is set, but no secret. Without the token, values can still be"
+                            + " read and changed under /internal. Set DYNAMO_SECRET too.");
+        }
+    }
+
+    private static void checkActuator(ConfigurableEnvironment environment) {
+        ActuatorPaths paths = ActuatorPaths.of(environment);
+        NodeRoute.requireGuarded(paths);
+        if (paths.health().equals("/health")) {
+            LOG.warn(
+                    "/health is a route of the node itself. To reach the health of Actuator, set"
+                            + " management.endpoints.web.path-mapping.health.");
+        }
+    }
+
+    /** Finds the place of this node. Holds its port if the user has not chosen one. */
+    private static StartupMembership findMembership(
+            Settings settings, TlsSettings tls, GenericApplicationContext application) {
+        ConfigurableEnvironment environment = application.getEnvironment();
+        while (true) {
+            StartupMembership membership =
+                    StartupMembership.of("id", settings.id(), settings, tls, environment);
+            if (!membership.joins() || StartupMembership.reachedAt(settings, environment) != null) {
+                return membership;
+            }
+            try {
+                PortReservation port =
+                        new PortReservation(HostPort.parse(membership.self().address()));
+                application.registerBean(PORT_RESERVATION, PortReservation.class, () -> port);
+                return membership;
+            } catch (IOException taken) {
+                // Another node has just chosen this port.
+            }
+        }
+    }
+
+    /**
+     * Warns about data files of the first Mini Dynamo, which kept the data of all nodes in one
+     * folder.
+     */
+    private static void warnOfOldData(Settings settings, NodeId self) {
+        Path data = settings.dataOf(self);
+        for (String name : List.of("kv_" + self + ".wal", "kv_" + self + ".snap.json")) {
+            for (Path file : List.of(data.resolve(name), data.resolveSibling(name))) {
+                if (Files.exists(file)) {
+                    LOG.warn("{} is a data file of the first Mini Dynamo; it is ignored.", file);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Opens the data directory before Spring creates beans, to report errors in one sentence. */
+    private static FileDisk openDataDirectory(Path dataDir) {
+        try {
+            return FileDisk.open(dataDir);
+        } catch (DataDirectoryInUseException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(
+                    "data-dir is \"%s\", which cannot be used: %s."
+                            .formatted(dataDir, CommandException.cause(e)));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.minidynamo.app.setup;
+
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.TlsSettings;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
+
+import java.util.List;
+import java.util.Set;
+
+/** What the servers for browsers share: their address, who may enter, and their URL. */
+public final class BrowserServer {
+
+    private BrowserServer() {}
+
+    /** Configures this application as a web server for browsers. */
+    public static TlsSettings listen(
+            Settings settings, String serverName, GenericApplicationContext context) {
+        HostPort listen =
+                ListenAddressResolver.orUsual(
+                        settings, context.getEnvironment(), settings.dashboard());
+        settings.requireFree(listen, serverName);
+        TlsSettings tls = TlsSettings.read(settings, context);
+        ListenAddressResolver.set(context, listen, tls.forBrowsers());
+        PortCheck.addTo(
+                context, PortRequirements.of(tls.forBrowsers(), /* calledByCluster= */ false));
+        return tls;
+    }
+
+    /**
+     * Returns the filter for a server that {@link #listen} has configured. {@code names} are
+     * additional host names under which browsers may reach it.
+     */
+    public static ControlAccessFilter accessFilter(
+            Settings settings, Environment environment, List<String> names) {
+        ControlAccessFilter.ServerKind kind =
+                ListenAddressResolver.of(environment).loopback() || settings.insecure()
+                        ? ControlAccessFilter.ServerKind.OPEN_DASHBOARD
+                        : ControlAccessFilter.ServerKind.LOCKED_DASHBOARD;
+        Set<String> hosts = settings.hostNames();
+        hosts.addAll(names);
+        return new ControlAccessFilter(kind, settings.secrets(), hosts);
+    }
+
+    /** Returns the URL of this application's pages. */
+    public static String url(ApplicationContext context) {
+        HostPort listen = ListenAddressResolver.of(context.getEnvironment());
+        String path = context.getEnvironment().getProperty("server.servlet.context-path", "");
+        return context.getBean(PortCheck.class)
+                        .port()
+                        .url(listen.loopback() ? "localhost" : listen.host())
+                + path;
+    }
+}

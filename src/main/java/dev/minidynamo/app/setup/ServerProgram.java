@@ -1,0 +1,108 @@
+package dev.minidynamo.app.setup;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.server.config.UnknownSettingsCheck;
+import dev.minidynamo.server.runtime.ServerProcess;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * A program that is a Spring Boot application. Before its beans are created, it reads and checks
+ * the {@link Settings}, chooses its port, and opens its data folder or starts its nodes. Errors
+ * then end the start early, in one sentence.
+ *
+ * @param <S> what the program has prepared, which its configuration class gets as a bean
+ */
+public abstract class ServerProgram<S> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerProgram.class);
+
+    protected final CommandLineFlags flags;
+    private final Class<?>[] sources;
+
+    protected ServerProgram(CommandLineFlags flags, Class<?>... sources) {
+        this.flags = flags;
+        this.sources = sources.clone();
+    }
+
+    /** Does what must happen before the beans are created. */
+    protected abstract S prepare(Settings settings, GenericApplicationContext context);
+
+    /** Does what must happen once the server listens. */
+    protected abstract void started(S startup, ApplicationContext context);
+
+    /** Whether the program runs a whole cluster, which has other defaults in the image. */
+    protected boolean isWholeCluster() {
+        return false;
+    }
+
+    /** Starts the application with the flags as properties. It keeps running after this call. */
+    public final void run() {
+        AtomicReference<S> startup = new AtomicReference<>();
+        SpringApplication spring = new SpringApplication(sources);
+        spring.addInitializers(context -> {
+            if (!(context instanceof ServletWebServerApplicationContext web)) {
+                throw new CommandException(
+                        "spring.main.web-application-type would switch off the web server; remove"
+                                + " it.");
+            }
+            ImageDefaults.addTo(web.getEnvironment(), flags, isWholeCluster());
+            startup.set(initialize(web));
+        });
+        ApplicationContext context = spring.run(flags.asSpringArguments());
+        started(Objects.requireNonNull(startup.get()), context);
+    }
+
+    /** Prepares an application whose beans do not exist yet. */
+    public final S initialize(GenericApplicationContext context) {
+        Settings settings = readSettings(context.getEnvironment());
+        context.getBeanFactory().registerSingleton("settings", settings);
+        if (!context.containsBean("serverProcess")) {
+            context.getBeanFactory().registerSingleton("serverProcess", ServerProcess.JVM);
+        }
+        S startup = prepare(settings, context);
+        // Only now, so that the nodes which this process starts get the groups as they were given.
+        HealthGroups.keepProbes(context.getEnvironment(), settings.id().isEmpty());
+        context.getBeanFactory().registerSingleton("startup", startup);
+        return startup;
+    }
+
+    /** Returns the settings, and warns of properties that are unknown or have no effect. */
+    private static Settings readSettings(ConfigurableEnvironment environment) {
+        List<String> warnings = new ArrayList<>(UnknownSettingsCheck.check(environment));
+        Settings settings = SettingsBinder.bind(environment, Settings.class);
+        SecretLogFilter.install(settings);
+        HealthGroups.allowComponentsOfOtherProcesses(environment);
+        warnings.addAll(ListenAddressResolver.ignoreForeignPorts(environment));
+        String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
+        warnings.addAll(SettingWarnings.of(environment, List.of(visible)));
+        warnings.addAll(SettingWarnings.ofUnused(settings, environment));
+        warnings.addAll(HealthGroups.unknownComponents(environment));
+        warnings.addAll(IgnoredProperties.remove(settings, environment));
+        if (!settings.supervised()) { // otherwise the parent process has shown them
+            warnings.forEach(LOG::warn);
+        }
+        return settings;
+    }
+
+    /** Returns the client with which this program calls nodes and agents. */
+    public static NodeClient nodeClient(Settings settings, TlsSettings tls) {
+        return new NodeClient(settings.secret(), settings.apiToken(), tls.context());
+    }
+}

@@ -1,0 +1,199 @@
+package dev.minidynamo.app.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.store.storage.state.RingFile;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the folders of a stopped cluster tell of it. */
+class NodeDataFoldersTest {
+
+    private static final NodeId N3 = new NodeId("n3");
+    private static final Membership TWO = Membership.of(cluster("n1", "n2"));
+    private static final Membership THREE =
+            TWO.with(new ClusterConfig.Member(N3, "n3:1", "", null));
+
+    @TempDir private Path root;
+    private NodeDataFolders folders;
+
+    @BeforeEach
+    void find() {
+        folders = new NodeDataFolders(root);
+    }
+
+    private static ClusterConfig cluster(String... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(new NodeId(id), id + ":1", "", null))
+                        .toList();
+        return new ClusterConfig("demo", members, 1, 1, 1, 1);
+    }
+
+    private void write(String node, Membership ring) throws IOException {
+        try (FileDisk disk = FileDisk.open(root.resolve(node))) {
+            new RingFile(disk).write(ring);
+        }
+    }
+
+    @Test
+    void theNewestRingOfTheClusterCounts() throws IOException {
+        assertThat(folders.newestRing("demo")).isNull();
+        write("n1", TWO);
+        assertThat(folders.newestRing("demo")).isEqualTo(TWO);
+        write("n1", THREE);
+        write("n2", THREE.without(new NodeId("n2")));
+        Files.writeString(Files.createDirectory(root.resolve("other")).resolve("ring"), "a band");
+        assertThat(folders.newestRing("demo")).isEqualTo(THREE.without(new NodeId("n2")));
+        assertThat(folders.newestRing("test")).isNull();
+    }
+
+    @Test
+    void aFileThatLacksAllOwnersOfSomeKeysIsRefusedWhileTheirFoldersExist() throws IOException {
+        Membership last = Membership.of(cluster("n1", "n2", "n3")).agreed();
+        ClusterConfig smaller = cluster("n1", "n2");
+        folders.requireNoDataLeftOut(last, smaller);
+
+        write("n3", last);
+        folders.requireNoDataLeftOut(last, last.config());
+        folders.requireNoDataLeftOut(THREE, smaller); // n3 has joined, so no file removes it.
+        assertThatThrownBy(() -> folders.requireNoDataLeftOut(last, smaller))
+                .hasMessageStartingWith("nodes.json lacks the nodes [n3]");
+    }
+
+    private static ClusterConfig at(int firstPort, int r, int w) {
+        List<ClusterConfig.Member> members = new ArrayList<>();
+        for (int i = 1; i <= 3; i++) {
+            String address = "127.0.0.1:" + (firstPort + i);
+            members.add(new ClusterConfig.Member(new NodeId("n" + i), address, "", null));
+        }
+        return new ClusterConfig("demo", members, 1, 3, r, w);
+    }
+
+    private static List<String> addresses(ClusterConfig cluster) {
+        return cluster.nodes().stream().map(ClusterConfig.Member::address).toList();
+    }
+
+    @Test
+    void aNodeThatJoinedMovesAlongWithThoseOfNodesJson() throws IOException {
+        ClusterConfig.Member fourth =
+                new ClusterConfig.Member(new NodeId("n4"), "127.0.0.1:21104", "", null);
+        Membership last = Membership.of(at(21_100, 2, 2)).with(fourth);
+        for (String node : List.of("n1", "n2", "n3", "n4")) {
+            write(node, last);
+        }
+        assertThat(folders.members(last, at(21_100, 2, 2))).isEqualTo(last.config());
+
+        ClusterConfig now = folders.members(last, at(21_200, 1, 3));
+        assertThat(addresses(now))
+                .startsWith("127.0.0.1:21201", "127.0.0.1:21202", "127.0.0.1:21203")
+                .last()
+                .isNotEqualTo(fourth.address())
+                .asString()
+                .startsWith("127.0.0.1:212");
+        folders.update(now);
+        for (String node : List.of("n1", "n4")) {
+            Membership known = NodeDataFolders.ring(root.resolve(node));
+            assertThat(known.config().nodes()).isEqualTo(now.nodes());
+            assertThat(known.config().w()).as("until all members agree to the new w").isEqualTo(2);
+            assertThat(known.epoch()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aNodeThatWasStartedElsewhereStaysWhereItIs() {
+        ClusterConfig.Member far = new ClusterConfig.Member(new NodeId("n4"), "far:1", "", null);
+        Membership last = Membership.of(at(21_100, 2, 2)).with(far);
+        assertThat(addresses(folders.members(last, at(21_200, 2, 2)))).last().isEqualTo("far:1");
+    }
+
+    @Test
+    void onlyTheFolderOfANodeThatHasLeftIsCleared() throws IOException {
+        assertThat(folders.isFree(N3)).isTrue();
+        write("n3", THREE);
+        assertThat(folders.isFree(N3)).isFalse();
+        folders.clear(N3);
+        assertThat(root.resolve("n3")).exists();
+
+        write("n3", THREE.leaving(N3).without(N3));
+        assertThat(folders.isFree(N3)).isTrue();
+        folders.clear(N3);
+        assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void theFolderOfARemovedNodeIsKeptIfItHasKeys() throws IOException {
+        StoreFiller.fill(root.resolve("n3"), "demo", "n3", 1, 1);
+        write("n3", THREE.without(N3));
+
+        folders.clear(N3);
+
+        assertThat(root.resolve("n3")).doesNotExist();
+        assertThat(root.resolve("former-nodes"))
+                .isDirectoryRecursivelyContaining("glob:**/n3-*/kv/*.seg");
+    }
+
+    /** Windows reports no command line. */
+    @ParameterizedTest
+    @CsvSource({
+        "java, java, java --id=n1 --supervised, true",
+        "java, java, java --id=n1, false",
+        "java.exe, java.exe, , true",
+        "pwsh.exe, java.exe, , false",
+        ", , , false"
+    })
+    void aSupervisorIsToldFromAShell(String parent, String node, String line, boolean supervises) {
+        assertThat(NodeDataFolders.supervises(info(parent, null), info(node, line)))
+                .isEqualTo(supervises);
+    }
+
+    private static ProcessHandle.Info info(String command, String line) {
+        ProcessHandle.Info info = mock();
+        when(info.command()).thenReturn(Optional.ofNullable(command));
+        when(info.commandLine()).thenReturn(Optional.ofNullable(line));
+        return info;
+    }
+
+    @Test
+    void aNodeThatJoinedMakesRoomForTheNodesOfALargerFile() throws IOException {
+        ClusterConfig three = at(21_100, 2, 2);
+        Membership last = Membership.of(three).with(local("extra", 21_104));
+        write("extra", last);
+        ClusterConfig five =
+                Membership.of(three).with(local("n4", 21_104)).with(local("n5", 21_105)).config();
+
+        assertThat(addresses(folders.members(last, five))).last().isNotIn(addresses(five));
+    }
+
+    @Test
+    void aMemberWithoutAFolderHereKeepsAFileFromListingIt() throws IOException {
+        write("n1", THREE);
+        write("n2", THREE);
+        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n4"))).isTrue();
+        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n3"))).isFalse();
+    }
+
+    private static ClusterConfig.Member local(String id, int port) {
+        return new ClusterConfig.Member(new NodeId(id), "127.0.0.1:" + port, "", null);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.minidynamo.app.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
+
+class HealthGroupsTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "management.endpoint.health.group.readiness.include | readinessState,cluster |"
+                        + " false",
+                "MANAGEMENT_ENDPOINT_HEALTH_GROUP_DISK_EXCLUDE | storage | false",
+                "management.endpoint.health.group.disk.include[1] | diskSpace | false",
+                "management.endpoint.health.group.readiness.include | readinesState | true",
+                "management.metrics.tags.kind | cluster | true"
+            })
+    void groupsAreCheckedUnlessTheyNameAComponentOfOneKindOfProcess(
+            String name, String value, boolean checked) {
+        MockEnvironment environment = new MockEnvironment().withProperty(name, value);
+        HealthGroups.allowComponentsOfOtherProcesses(environment);
+        assertThat(
+                        environment.getProperty(
+                                "management.endpoint.health.validate-group-membership",
+                                Boolean.class,
+                                true))
+                .isEqualTo(checked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "quorum, true, 'quorum,readinessState'",
+        "cluster, false, 'cluster,livenessState'",
+        "readinessState, true, readinessState"
+    })
+    void aProbeKeepsAComponentInEachProcess(String given, boolean dashboard, String used) {
+        String name = "management.endpoint.health.group.readiness.include";
+        MockEnvironment environment = new MockEnvironment().withProperty(name, given);
+        HealthGroups.keepProbes(environment, dashboard);
+        assertThat(environment.getProperty(name)).isEqualTo(used);
+    }
+
+    @Test
+    void aMisspelledComponentIsNamed() {
+        MockEnvironment environment =
+                new MockEnvironment()
+                        .withProperty(
+                                "management.endpoint.health.group.own.include",
+                                "quorum, storag,ping");
+        assertThat(HealthGroups.unknownComponents(environment))
+                .singleElement()
+                .asString()
+                .contains("component storag,");
+    }
+}

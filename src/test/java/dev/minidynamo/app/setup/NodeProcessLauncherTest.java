@@ -1,0 +1,112 @@
+package dev.minidynamo.app.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ChildProcessStarter;
+import dev.minidynamo.dashboard.process.NodeLaunchSpec;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.runtime.ServerProcess;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.StandardEnvironment;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+
+@ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+class NodeProcessLauncherTest {
+
+    private static final NodeId N1 = new NodeId("n1");
+
+    /** A program that waits for these words goes on to ask the dashboard. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no sleep")
+    void aNodeIsNotSaidToBeUpBeforeItsDashboardListens(CapturedOutput output) throws IOException {
+        HttpServer node =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        node.createContext(
+                "/health",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
+        node.start();
+        String address = "127.0.0.1:" + node.getAddress().getPort();
+        ClusterConfig cluster =
+                new ClusterConfig(
+                        "test",
+                        List.of(new ClusterConfig.Member(N1, address, "", null)),
+                        8,
+                        1,
+                        1,
+                        1);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
+        nodes.add(new NodeLaunchSpec(N1, address, List.of("sleep", "60")));
+        BeanFactory beans =
+                new StaticListableBeanFactory(
+                        Map.of(
+                                "process",
+                                ServerProcess.JVM,
+                                "starter",
+                                new ChildProcessStarter(command -> command)));
+        try (ProcessSupervisor supervisor =
+                nodes.start(new NodeClient(null, null, null), null, beans)) {
+            await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
+            assertThat(output).contains("n1 is starting").doesNotContain("is up");
+            nodes.awaitUp();
+            assertThat(output).contains("n1 is up after");
+        } finally {
+            node.stop(0);
+        }
+    }
+
+    @Test
+    void theLinesOfNodesWithNamesOfAnyLengthStandBelowEachOther(CapturedOutput output) {
+        String longName = "a-node_with.32-characters-in-it_";
+        ClusterConfig cluster =
+                new ClusterConfig(
+                        "test",
+                        List.of(
+                                new ClusterConfig.Member(new NodeId("a"), "h:1", "", null),
+                                new ClusterConfig.Member(new NodeId(longName), "h:2", "", null)),
+                        8,
+                        1,
+                        1,
+                        1);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
+        nodes.printFrom("a", "one");
+        nodes.printFrom(longName, "two");
+        assertThat(output.getOut().lines())
+                .containsSubsequence("a" + " ".repeat(31) + " | one", longName + " | two");
+    }
+
+    private static Settings settings() {
+        return SettingsBinder.bind(new StandardEnvironment(), Settings.class);
+    }
+}
