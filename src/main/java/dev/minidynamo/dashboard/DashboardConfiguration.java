@@ -1,16 +1,16 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.control.web.ControlContentNegotiation;
 import dev.minidynamo.dashboard.control.web.FormOrJsonResolver;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.proxy.KeyProxyHandler;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.model.NodeId;
 

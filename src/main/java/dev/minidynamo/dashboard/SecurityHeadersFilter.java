@@ -2,9 +2,9 @@ package dev.minidynamo.dashboard;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.ServerHeader;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.bigscreen.BigScreenController;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

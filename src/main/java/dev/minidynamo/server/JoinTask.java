@@ -1,6 +1,6 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;

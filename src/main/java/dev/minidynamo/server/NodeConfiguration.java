@@ -1,7 +1,7 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;

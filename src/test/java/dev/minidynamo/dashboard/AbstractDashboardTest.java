@@ -4,11 +4,11 @@ import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 

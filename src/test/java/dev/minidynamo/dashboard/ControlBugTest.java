@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

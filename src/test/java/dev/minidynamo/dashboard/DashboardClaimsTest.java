@@ -17,7 +17,7 @@ import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.ClusterHealthFacts;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;

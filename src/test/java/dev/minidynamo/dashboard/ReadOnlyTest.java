@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
 
 import jakarta.servlet.FilterChain;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.config.ApiProperties;
 import dev.minidynamo.server.admin.HealthController;
 import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
-import dev.minidynamo.server.config.ApiProperties;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;

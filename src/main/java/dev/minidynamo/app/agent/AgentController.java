@@ -1,10 +1,10 @@
 package dev.minidynamo.app.agent;
 
 import dev.minidynamo.dashboard.control.ControlForms;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.NodeProcessControl;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.NodeProcessControl;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessSupervisor;
 
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;

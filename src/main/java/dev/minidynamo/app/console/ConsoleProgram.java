@@ -4,11 +4,11 @@ import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.NodesFile;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.DefaultCluster;
+import dev.minidynamo.config.NodesFile;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.context.ApplicationContext;

@@ -3,10 +3,10 @@ package dev.minidynamo.app.console;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;

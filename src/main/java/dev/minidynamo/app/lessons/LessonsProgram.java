@@ -3,12 +3,12 @@ package dev.minidynamo.app.lessons;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.app.setup.ServerProgram;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.TlsSettings;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;

@@ -1,8 +1,8 @@
 package dev.minidynamo.app.members;
 
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;

@@ -1,6 +1,6 @@
 package dev.minidynamo.app.node;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.minidynamo.app.node;
 
-import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.config.HostPort;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;

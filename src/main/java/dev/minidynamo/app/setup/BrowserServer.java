@@ -1,9 +1,9 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;

@@ -1,8 +1,8 @@
 package dev.minidynamo.app.setup;
 
 import dev.minidynamo.api.BuildVersion;
-import dev.minidynamo.server.config.SecretSanitizer;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.SecretSanitizer;
+import dev.minidynamo.config.Settings;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;

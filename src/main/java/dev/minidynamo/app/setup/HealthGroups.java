@@ -1,6 +1,6 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.PropertyGroup;
+import dev.minidynamo.config.PropertyGroup;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;

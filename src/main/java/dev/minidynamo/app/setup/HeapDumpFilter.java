@@ -1,7 +1,7 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.PropertyGroup;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.PropertyGroup;
+import dev.minidynamo.config.Settings;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,8 +1,8 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.ApiProperties;
-import dev.minidynamo.server.config.PropertyGroup;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.ApiProperties;
+import dev.minidynamo.config.PropertyGroup;
+import dev.minidynamo.config.Settings;
 
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;

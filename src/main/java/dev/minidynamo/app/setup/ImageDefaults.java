@@ -1,7 +1,7 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.NodesFile;
 
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;

@@ -1,9 +1,9 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -1,9 +1,9 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardRequestGate;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ProblemException;
 
 import jakarta.servlet.Filter;

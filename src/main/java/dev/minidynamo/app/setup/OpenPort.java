@@ -1,6 +1,6 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.config.HostPort;
 
 import org.eclipse.jetty.server.NetworkConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;

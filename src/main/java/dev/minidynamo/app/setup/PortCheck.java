@@ -1,8 +1,8 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardRequestGate;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.gate.NodeRequestGate;
 
 import org.eclipse.jetty.ee11.servlet.FilterHolder;

@@ -1,7 +1,7 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.TlsSettings;
 
 /**
  * What the settings promise about the ports of a server.

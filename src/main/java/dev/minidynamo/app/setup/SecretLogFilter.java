@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.Settings;
 
 import org.slf4j.LoggerFactory;
 

@@ -1,12 +1,12 @@
 package dev.minidynamo.app.setup;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
-import dev.minidynamo.server.config.TlsSettings;
-import dev.minidynamo.server.config.UnknownSettingsCheck;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
+import dev.minidynamo.config.TlsSettings;
+import dev.minidynamo.config.UnknownSettingsCheck;
 import dev.minidynamo.server.runtime.ServerProcess;
 
 import org.slf4j.Logger;

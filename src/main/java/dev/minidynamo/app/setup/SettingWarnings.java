@@ -1,7 +1,7 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
 
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;

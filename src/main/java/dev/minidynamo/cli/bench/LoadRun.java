@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.bench;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.store.ports.Clock;
 
 import org.HdrHistogram.ConcurrentHistogram;

@@ -5,7 +5,7 @@ import dev.minidynamo.client.ClientException;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyWatch;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

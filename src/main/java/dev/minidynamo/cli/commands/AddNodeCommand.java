@@ -4,7 +4,7 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

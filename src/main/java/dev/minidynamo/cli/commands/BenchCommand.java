@@ -7,7 +7,7 @@ import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyDeletion;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

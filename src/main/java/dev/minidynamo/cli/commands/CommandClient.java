@@ -7,8 +7,8 @@ import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.client.ServerAnswer;
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.DurationParser;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.DurationParser;
 
 import org.jspecify.annotations.Nullable;
 

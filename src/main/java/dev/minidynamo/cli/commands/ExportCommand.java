@@ -4,7 +4,7 @@ import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.bulk.KeyExport;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
 import dev.minidynamo.store.storage.SetAsideFolder;

@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.files.ImportOption;
-import dev.minidynamo.client.files.ImportOptions;
-import dev.minidynamo.client.files.ImportQuestion;
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.OperatingSystem;
+import dev.minidynamo.importer.ImportOption;
+import dev.minidynamo.importer.ImportOptions;
+import dev.minidynamo.importer.ImportQuestion;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.minidynamo.client.AnswerReader;
 import dev.minidynamo.client.KeyQuery;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.client.bulk.KeyLister;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import static dev.minidynamo.cli.commands.AbstractKeyCommand.utf8;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

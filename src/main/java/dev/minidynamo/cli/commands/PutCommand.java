@@ -4,7 +4,7 @@ import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.api.KeyLine;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.KeyQuery;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

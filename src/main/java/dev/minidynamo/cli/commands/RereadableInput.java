@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.files.ImportTrials;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.importer.ImportTrials;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.OperatingSystem;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;

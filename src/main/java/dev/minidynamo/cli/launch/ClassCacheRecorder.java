@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.cli.launch.JvmClassCache.Content;
-import dev.minidynamo.dashboard.process.OsProcessOperations;
+import dev.minidynamo.process.OsProcessOperations;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.dashboard.process.JavaOptionVariables;
+import dev.minidynamo.process.JavaOptionVariables;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

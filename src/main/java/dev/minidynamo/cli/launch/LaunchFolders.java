@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.OperatingSystem;
 
 import org.jspecify.annotations.Nullable;
 

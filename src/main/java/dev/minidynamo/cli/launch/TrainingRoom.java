@@ -2,7 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import com.sun.management.OperatingSystemMXBean;
 
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.OperatingSystem;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.api.BuildVersion;
-import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.config.CommandLineFlags;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.cli.commands.TerminalText;
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.MavenAdvice;
-import dev.minidynamo.server.config.OperatingSystem;
-import dev.minidynamo.server.config.SpellingSuggester;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.MavenAdvice;
+import dev.minidynamo.config.OperatingSystem;
+import dev.minidynamo.config.SpellingSuggester;
 import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
 import org.eclipse.jetty.util.thread.QueuedThreadPool;

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.servers;
 
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.DefaultCluster;
+import dev.minidynamo.config.NodesFile;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.servers;
 
 import dev.minidynamo.app.lessons.LessonsProgram;
-import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.config.CommandLineFlags;
 
 import picocli.CommandLine.Command;
 

@@ -17,11 +17,11 @@ import dev.minidynamo.cli.launch.ArgumentCharsetDecoder;
 import dev.minidynamo.cli.launch.OptimisingCompilerSwitch;
 import dev.minidynamo.cli.launch.ProcessKind;
 import dev.minidynamo.client.TimeLimitedHttpClient;
-import dev.minidynamo.dashboard.process.NonBlockingStdout;
-import dev.minidynamo.server.config.CommandException;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.DurationParser;
-import dev.minidynamo.server.config.FlagDefinitions;
+import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.DurationParser;
+import dev.minidynamo.config.FlagDefinitions;
+import dev.minidynamo.process.NonBlockingStdout;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;

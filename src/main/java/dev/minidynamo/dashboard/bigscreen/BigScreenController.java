@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.bigscreen;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleChoices;
@@ -23,7 +24,6 @@ import dev.minidynamo.dashboard.scenario.ScenarioExchange;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
-import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.NodeProcessEvent;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.NodeEvent;
 
 import org.jspecify.annotations.Nullable;

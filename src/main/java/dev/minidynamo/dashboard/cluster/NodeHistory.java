@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.dashboard.lag.NodeLag;
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessEvent;
+import dev.minidynamo.process.ProcessState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.lag.LagEstimator;
-import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.store.model.NodeId;
 
 import java.util.List;

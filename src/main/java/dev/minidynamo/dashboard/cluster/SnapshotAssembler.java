@@ -5,8 +5,8 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 

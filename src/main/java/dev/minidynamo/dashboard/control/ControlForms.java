@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.control;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFaultRequest;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;

@@ -3,11 +3,11 @@ package dev.minidynamo.dashboard.control;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.LinkFaultRequest;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.gate;
 
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.gate.BodyLimits;
 import dev.minidynamo.server.gate.BufferedRequest;
 import dev.minidynamo.server.gate.KeyOriginsHandler;

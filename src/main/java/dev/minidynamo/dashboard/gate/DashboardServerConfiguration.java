@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.gate;
 
-import dev.minidynamo.server.config.EagerBeans;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.EagerBeans;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.http.ApiOptions;
 

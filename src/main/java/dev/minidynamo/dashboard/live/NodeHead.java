@@ -4,7 +4,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.lag.NodeLag;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.ProcessState;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.proxy;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
+import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.server.gate.KeyOriginsHandler;
 import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.ProblemException;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.Settings;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,9 +3,9 @@ package dev.minidynamo.dashboard.scenario;
 import static dev.minidynamo.dashboard.scenario.ScenarioOperations.duration;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
+import dev.minidynamo.process.NodeProcessControl.Action;
 
 import java.util.Arrays;
 import java.util.List;

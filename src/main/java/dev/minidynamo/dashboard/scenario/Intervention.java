@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.process.NodeProcessControl;
 
 /**
  * A user's change of the nodes or the network. It ends a running scenario, whose steps would no

@@ -8,10 +8,10 @@ import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeProcessControl;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.LinkFaultRequest;
+import dev.minidynamo.process.NodeProcessControl;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 

@@ -15,11 +15,11 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.Server;
 import dev.minidynamo.dashboard.console.ConsoleValueFormat;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 

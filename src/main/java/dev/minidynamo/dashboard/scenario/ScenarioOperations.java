@@ -2,12 +2,12 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.NodeProcessControl.Action;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 
 import java.util.List;

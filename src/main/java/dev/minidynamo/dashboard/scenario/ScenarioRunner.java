@@ -1,11 +1,11 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Step;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

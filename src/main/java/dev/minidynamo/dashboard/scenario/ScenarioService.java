@@ -6,8 +6,8 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;

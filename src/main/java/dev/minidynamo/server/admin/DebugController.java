@@ -4,7 +4,7 @@ import dev.minidynamo.api.BuildVersion;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import java.util.List;
 

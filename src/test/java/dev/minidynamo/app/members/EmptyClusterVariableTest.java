@@ -2,7 +2,7 @@ package dev.minidynamo.app.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.config.NodesFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.cli.servers.CommandLineFixture;
-import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.config.DefaultCluster;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;

@@ -1,8 +1,8 @@
 package dev.minidynamo.app.node;
 
+import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.server.NodeApplication;
 import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;

@@ -3,7 +3,7 @@ package dev.minidynamo.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.config.HostPort;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
 

@@ -2,8 +2,8 @@ package dev.minidynamo.app.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,7 @@ package dev.minidynamo.app.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.config.CommandLineFlags;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,10 +2,10 @@ package dev.minidynamo.app.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
-import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 

@@ -3,12 +3,12 @@ package dev.minidynamo.app.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter.ServerKind;
 import dev.minidynamo.dashboard.gate.DashboardRequestGate;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.ControlAccessFilter.ServerKind;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
 
 import jakarta.servlet.Filter;
 

@@ -3,7 +3,7 @@ package dev.minidynamo.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.config.CommandException;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

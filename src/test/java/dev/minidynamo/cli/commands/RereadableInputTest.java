@@ -3,7 +3,7 @@ package dev.minidynamo.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.client.files.ImportTrials.RestUnknownException;
+import dev.minidynamo.importer.ImportTrials.RestUnknownException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.OperatingSystem;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.config.CommandLineFlags;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

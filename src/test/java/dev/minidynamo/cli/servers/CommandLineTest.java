@@ -2,8 +2,8 @@ package dev.minidynamo.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.MavenAdvice;
-import dev.minidynamo.server.config.OperatingSystem;
+import dev.minidynamo.config.MavenAdvice;
+import dev.minidynamo.config.OperatingSystem;
 import dev.minidynamo.server.runtime.FileDisk;
 
 import org.junit.jupiter.api.Tag;

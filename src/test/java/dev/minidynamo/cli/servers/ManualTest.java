@@ -3,9 +3,9 @@ package dev.minidynamo.cli.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.system.support.ManualCommands;
 
 import org.junit.jupiter.api.Tag;

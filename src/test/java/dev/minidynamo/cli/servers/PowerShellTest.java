@@ -1,11 +1,11 @@
 package dev.minidynamo.cli.servers;
 
-import static dev.minidynamo.server.config.OperatingSystem.WINDOWS;
+import static dev.minidynamo.config.OperatingSystem.WINDOWS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.server.config.MavenAdvice;
+import dev.minidynamo.config.MavenAdvice;
 import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.BeforeEach;

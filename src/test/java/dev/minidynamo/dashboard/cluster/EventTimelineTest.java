@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.copies.SampleCopies;
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.NodeProcessEvent;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.store.model.NodeId;
 

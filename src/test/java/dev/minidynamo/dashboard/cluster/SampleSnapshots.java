@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.CopyPoller;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
 

@@ -3,10 +3,9 @@ package dev.minidynamo.dashboard.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.server.http.RawRequest;

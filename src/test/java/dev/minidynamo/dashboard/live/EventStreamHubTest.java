@@ -9,7 +9,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import jakarta.servlet.Filter;

@@ -17,8 +17,8 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.SampleCopies;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import dev.minidynamo.dashboard.FakeNode;
 import dev.minidynamo.dashboard.FakeNodes;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.copies.TrafficKeys;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;

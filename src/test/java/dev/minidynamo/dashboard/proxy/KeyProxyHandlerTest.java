@@ -9,11 +9,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter;
+import dev.minidynamo.dashboard.gate.ControlAccessFilter.ServerKind;
 import dev.minidynamo.dashboard.gate.DashboardRequestGate;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.ControlAccessFilter.ServerKind;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.model.NodeId;
 

@@ -25,8 +25,8 @@ import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.app.members.NodeDataFolders;
-import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;

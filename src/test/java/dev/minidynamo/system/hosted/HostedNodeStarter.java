@@ -1,8 +1,8 @@
 package dev.minidynamo.system.hosted;
 
-import dev.minidynamo.dashboard.process.NodeLaunchSpec;
-import dev.minidynamo.dashboard.process.NodeStarter;
-import dev.minidynamo.dashboard.process.RunningNode;
+import dev.minidynamo.process.NodeLaunchSpec;
+import dev.minidynamo.process.NodeStarter;
+import dev.minidynamo.process.RunningNode;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;

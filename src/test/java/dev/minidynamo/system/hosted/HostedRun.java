@@ -1,8 +1,8 @@
 package dev.minidynamo.system.hosted;
 
 import dev.minidynamo.cli.servers.MainCommand;
-import dev.minidynamo.dashboard.process.RunningNode;
-import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.process.RunningNode;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.ServerProcess;

@@ -1,6 +1,6 @@
 package dev.minidynamo.system.hosted;
 
-import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.config.Settings;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;

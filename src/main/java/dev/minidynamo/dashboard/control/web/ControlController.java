@@ -4,13 +4,13 @@ import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlForms;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.scenario.Intervention;
 import dev.minidynamo.dashboard.scenario.ScenarioReport;
 import dev.minidynamo.dashboard.scenario.ScenarioRun;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.LinkFaultRequest;
+import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.server.http.ProblemException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.control.web;
 
 import dev.minidynamo.api.JsonLineReader;
-import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.process.ControlException;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.keys.jobs;
 
 import dev.minidynamo.api.EncodedKey;
-import dev.minidynamo.client.files.ImportOption;
-import dev.minidynamo.client.files.ImportOptions;
+import dev.minidynamo.importer.ImportOption;
+import dev.minidynamo.importer.ImportOptions;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;

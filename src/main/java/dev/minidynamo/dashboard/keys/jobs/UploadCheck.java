@@ -3,13 +3,13 @@ package dev.minidynamo.dashboard.keys.jobs;
 import dev.minidynamo.api.InvalidInputException;
 import dev.minidynamo.api.KeyApiDescription;
 import dev.minidynamo.client.ClientException;
-import dev.minidynamo.client.files.ImportAdvice;
-import dev.minidynamo.client.files.ImportFile;
-import dev.minidynamo.client.files.ImportOption;
-import dev.minidynamo.client.files.ImportOptions;
-import dev.minidynamo.client.files.ImportQuestion;
-import dev.minidynamo.client.files.ImportTrials;
-import dev.minidynamo.client.files.KeySuggestion;
+import dev.minidynamo.importer.ImportAdvice;
+import dev.minidynamo.importer.ImportFile;
+import dev.minidynamo.importer.ImportOption;
+import dev.minidynamo.importer.ImportOptions;
+import dev.minidynamo.importer.ImportQuestion;
+import dev.minidynamo.importer.ImportTrials;
+import dev.minidynamo.importer.KeySuggestion;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.api.EncodedKey;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.keys.KeyListService;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
@@ -9,7 +10,6 @@ import dev.minidynamo.dashboard.live.FragmentRenderer;
 import dev.minidynamo.dashboard.live.HealthView;
 import dev.minidynamo.dashboard.live.Moment;
 import dev.minidynamo.dashboard.live.NodeHead;
-import dev.minidynamo.server.config.Settings;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.keys.web;
 
 import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.Notice;
 import dev.minidynamo.dashboard.keys.KeysAddress;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Moment;
-import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Cell;
 
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.api.ScenarioKeyNames;
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -26,7 +27,6 @@ import dev.minidynamo.dashboard.live.TrafficView;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
-import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;

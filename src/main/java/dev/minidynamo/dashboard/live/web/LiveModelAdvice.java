@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.live.web;
 
+import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.Moment;
-import dev.minidynamo.server.config.Settings;
 
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.live.web;
 
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.process.ControlException;
 
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.ModelMap;

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.web.lessons;
 
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.dashboard.process.NodeProcessEvent;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.NodeProcessEvent;
+import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.node.ReplayNotesJson;
 import dev.minidynamo.teaching.replay.capture.ReplayNotePage;

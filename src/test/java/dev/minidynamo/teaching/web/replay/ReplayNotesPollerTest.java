@@ -6,7 +6,7 @@ import static org.mockito.Mockito.mock;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

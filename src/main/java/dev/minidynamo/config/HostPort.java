@@ -1,0 +1,183 @@
+package dev.minidynamo.config;
+
+import dev.minidynamo.store.model.ClusterConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** A host and a TCP port; {@code 0.0.0.0} stands for every address of this machine. */
+public record HostPort(String host, int port) {
+
+    public static final int MAX_PORT = 65_535;
+
+    /** The description of valid addresses, for error messages. */
+    public static final String ACCEPTED =
+            "host:port with a host of letters, digits, '.' and '-' and a port from 1 to 65535, such"
+                    + " as 127.0.0.1:9001";
+
+    /** A local server accepts at once, but a refusal can take seconds on Windows. */
+    private static final int PROBE_TIMEOUT_MILLIS = 200;
+
+    private static final Pattern TEXT = Pattern.compile("(\\[.*]|[A-Za-z0-9.-]*):(\\d{1,5})");
+
+    /**
+     * Parses {@code host:port}, {@code [v6]:port}, or {@code :port} for every address of this
+     * machine. Refuses underscores, which URIs do not allow in host names.
+     */
+    public static HostPort parse(String text) {
+        Matcher parts = TEXT.matcher(text);
+        if (parts.matches()) {
+            String host = parts.group(1);
+            int port = Integer.parseInt(parts.group(2));
+            if (port >= 1 && port <= MAX_PORT && (!host.startsWith("[") || isInet6(host))) {
+                return new HostPort(host.isEmpty() ? "0.0.0.0" : host, port);
+            }
+        }
+        throw new IllegalArgumentException(ACCEPTED);
+    }
+
+    private static boolean isInet6(String host) {
+        try {
+            Inet6Address.ofLiteral(host.substring(1, host.length() - 1));
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Whether only programs on this machine can reach the address. False for unknown names. */
+    public boolean loopback() {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Fails if a server cannot listen on this address. Also fails if other machines can reach the
+     * address, unless {@code remoteAllowed} is true. If the port is in use, the message ends with
+     * {@code advice}.
+     */
+    void requireFree(String serverName, boolean remoteAllowed, Supplier<String> advice) {
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        if (address.isUnresolved()) {
+            throw new CommandException(
+                    serverName + " cannot listen on " + this + ": unknown host.");
+        }
+        if (!remoteAllowed && !address.getAddress().isLoopbackAddress()) {
+            throw new CommandException(
+                    ("listen is \"%s\", which other machines can reach; set DYNAMO_SECRET, listen"
+                                    + " on 127.0.0.1, or use --insecure.")
+                            .formatted(this));
+        }
+        String refusal = serverName + " cannot listen on " + this + ": ";
+        try {
+            if (isTaken(address)) {
+                throw new CommandException(
+                        CommandException.UNAVAILABLE,
+                        refusal + "the port is in use by another program" + advice.get());
+            }
+        } catch (IOException e) {
+            throw new CommandException(
+                    CommandException.UNAVAILABLE, refusal + e.getMessage() + ".");
+        }
+    }
+
+    /** Whether another program has the port; throws other reasons why it cannot be bound. */
+    private static boolean isTaken(InetSocketAddress address) throws IOException {
+        try {
+            tryToBind(address);
+        } catch (IOException e) {
+            if (isPortInUse(e)) {
+                return true;
+            }
+            throw e;
+        }
+        return overlapsWithAServer(address, OperatingSystem.CURRENT);
+    }
+
+    /** Whether a server answers at an address of this machine although it could be bound. */
+    static boolean overlapsWithAServer(InetSocketAddress address, OperatingSystem system) {
+        if (!system.allowsOverlappingBinds()) {
+            return false;
+        }
+        InetAddress host =
+                address.getAddress().isAnyLocalAddress()
+                        ? InetAddress.getLoopbackAddress()
+                        : address.getAddress();
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.connect(new InetSocketAddress(host, address.getPort()), PROBE_TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /** The system describes errors in the user's language, so this compares with a known one. */
+    private static boolean isPortInUse(IOException error) {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            tryToBind(new InetSocketAddress(probe.getInetAddress(), probe.getLocalPort()));
+            return false;
+        } catch (IOException taken) {
+            return Objects.equals(taken.getMessage(), error.getMessage());
+        }
+    }
+
+    private static void tryToBind(InetSocketAddress address) throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(address);
+        }
+    }
+
+    /** Whether the port is free. */
+    public boolean isFree() {
+        try {
+            return !isTaken(new InetSocketAddress(host, port));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the next free port on the same host, or null if there is none. */
+    @Nullable HostPort nextFree() {
+        return IntStream.rangeClosed(port + 1, MAX_PORT)
+                .mapToObj(next -> new HostPort(host, next))
+                .filter(HostPort::isFree)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the next free port above the highest port of the nodes, on the host of the node with
+     * that port. Returns null if there is none.
+     */
+    public static @Nullable HostPort nextFreeAfter(List<ClusterConfig.Member> nodes) {
+        return nodes.stream()
+                .map(node -> parse(node.address()))
+                .max(Comparator.comparingInt(HostPort::port))
+                .orElseThrow()
+                .nextFree();
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.minidynamo.config;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Converts the text of a {@code nodes.json} to properties, and explains mistakes in its form. */
+final class NodesFileParser {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /** The names of the fields that have a single value. */
+    private static final Pattern SINGLE =
+            Pattern.compile(
+                    "cluster|vnodes|n|r|w|siblings\\[\\d+]|nodes\\[\\d+]\\.(id|addr|zone|agent)");
+
+    private static final Pattern SINGLE_WITH_PARTS =
+            Pattern.compile("(" + SINGLE.pattern() + ")[.\\[].*", Pattern.DOTALL);
+    private static final Pattern UP_TO_UNKNOWN_FIELD =
+            Pattern.compile("(nodes\\[\\d+]\\.)?[^.\\[]*");
+    private static final Pattern ELEMENT = Pattern.compile("(\\w+)\\[(\\d{1,9})]");
+    private static final String FIELDS =
+            "the fields are cluster, nodes (each with id, addr, zone, agent), vnodes, n, r, w,"
+                    + " siblings";
+
+    /** The usual reasons for invalid JSON, by what a line contains outside its quoted texts. */
+    private static final List<Map.Entry<Pattern, String>> COMMON_MISTAKES =
+            List.of(
+                    mistake("//|/\\*|#", "JSON does not allow comments"),
+                    mistake("['“”‘’„]", "names and texts need straight double quotes (\")"),
+                    mistake("\u00A0", "the line has a non-breaking space; use an ordinary one"),
+                    mistake("^(<{7}|={7}|>{7})", "the line is the mark of a merge conflict"),
+                    mistake("[:\\s]0\\d", "a number must not begin with 0"));
+
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
+
+    private NodesFileParser() {}
+
+    private static Map.Entry<Pattern, String> mistake(String pattern, String reason) {
+        return Map.entry(Pattern.compile(pattern), reason);
+    }
+
+    /**
+     * Returns the values of the file by names such as {@code nodes[0].id}.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    static Map<String, String> parse(byte[] json) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        try (JsonParser parser = JSON.createParser(json)) {
+            JsonToken first = parser.nextToken();
+            if (first != null && first != JsonToken.START_OBJECT) {
+                throw new IllegalArgumentException("the file must be an object in { }; " + FIELDS);
+            }
+            for (JsonToken token = first; token != null; token = parser.nextToken()) {
+                if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+                    String name = name(parser.streamReadContext().pathAsPointer().toString());
+                    requireKnown(name);
+                    if (fields.put(name, parser.getString()) != null) {
+                        throw new IllegalArgumentException(
+                                "the field \"" + name + "\" occurs twice");
+                    }
+                }
+            }
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(explain(e, json), e);
+        }
+        if (fields.isEmpty()) {
+            throw new IllegalArgumentException("the file is empty");
+        }
+        requireNoEmptyElements(fields);
+        return fields;
+    }
+
+    /** Converts {@code /nodes/0/ID} to {@code nodes[0].id}. */
+    private static String name(String pointer) {
+        return pointer.toLowerCase(Locale.ROOT)
+                .replaceAll("/(\\d+)", "[$1]")
+                .replace('/', '.')
+                .replaceFirst("^\\.", "");
+    }
+
+    private static void requireKnown(String name) {
+        // A single text is accepted as a list of prefixes with commas.
+        if (SINGLE.matcher(name).matches() || name.equals("siblings")) {
+            return;
+        }
+        Matcher single = SINGLE_WITH_PARTS.matcher(name);
+        Matcher unknown = UP_TO_UNKNOWN_FIELD.matcher(name);
+        String field = unknown.lookingAt() ? unknown.group() : name;
+        throw new IllegalArgumentException(
+                switch (field) {
+                    case "nodes" ->
+                            "nodes must be a list of objects, such as [{\"id\": \"n1\", \"addr\":"
+                                    + " \"127.0.0.1:9001\"}]";
+                    case "siblings" -> "siblings must be a list of texts, such as [\"cart/\"]";
+                    case String _ when single.matches() ->
+                            single.group(1) + " must be a single value, not a list or an object";
+                    default -> "the field \"" + field + "\" is unknown; " + FIELDS;
+                });
+    }
+
+    /** Spring's binder cannot read a list with gaps. */
+    private static void requireNoEmptyElements(Map<String, String> fields) {
+        for (String name : fields.keySet()) {
+            Matcher element = ELEMENT.matcher(name);
+            int last = element.lookingAt() ? Integer.parseInt(element.group(2)) : -1;
+            for (int i = 0; i <= last; i++) {
+                String earlier = element.group(1) + "[" + i + "]";
+                if (fields.entrySet().stream()
+                        .noneMatch(field ->
+                                field.getKey().startsWith(earlier)
+                                        && !field.getValue().isBlank())) {
+                    throw new IllegalArgumentException(earlier + " is empty; remove it");
+                }
+            }
+        }
+    }
+
+    private static String explain(JacksonException failure, byte[] json) {
+        TokenStreamLocation location = failure.getLocation();
+        if (location == null) { // a limit of the parser, such as the length of a number
+            return "invalid JSON; " + failure.getOriginalMessage();
+        }
+        String line =
+                new String(json, StandardCharsets.UTF_8)
+                        .replace("\0", "") // leaves the ASCII characters of UTF-16
+                        .replace("\r\n", "\n")
+                        .lines()
+                        .skip(Math.max(0, location.getLineNr() - 1))
+                        .findFirst()
+                        .orElse("");
+        String unquoted = QUOTED.matcher(line).replaceAll("");
+        String message = failure.getOriginalMessage();
+        String defaultReason =
+                message.contains("UTF-8")
+                        ? "the text is not UTF-8"
+                        : message.contains("character escape")
+                                ? "a backslash in a text must be written twice"
+                                : "check for a missing or extra comma, quote or bracket";
+        String reason =
+                COMMON_MISTAKES.stream()
+                        .filter(mistake -> mistake.getKey().matcher(unquoted).find())
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse(defaultReason);
+        return "invalid JSON at line %d, column %d; %s"
+                .formatted(location.getLineNr(), location.getColumnNr(), reason);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Starts, pauses, kills and restarts the processes of nodes, on this machine or through remote
- * agents.
- */
-@NullMarked
-package dev.minidynamo.dashboard.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,289 @@
+package dev.minidynamo.importer;
+
+import dev.minidynamo.api.InvalidInputException;
+import dev.minidynamo.api.JsonLineReader;
+import dev.minidynamo.api.KeyLine;
+import dev.minidynamo.api.KeySource;
+import dev.minidynamo.client.bulk.KeyExport;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.exc.JacksonIOException;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * A file to import: an export, records in JSON, or a table, each plain or gzipped. Its beginning
+ * shows what it is; the rest is read as a stream.
+ */
+public final class ImportFile {
+
+    /** Has the title, the header and the first rows of any usual file. */
+    private static final int HEAD_BYTES = 256 << 10;
+
+    /** Enough to rule out most fields that are not unique. */
+    private static final int MAX_FIRST_RECORDS = 2_000;
+
+    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+    private static final byte[] ZIP = {'P', 'K', 3, 4};
+    private static final byte[] OLD_EXCEL = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
+
+    private final byte[] head;
+    private final InputStream in;
+    private final ImportOptions options;
+    private final Charset charset;
+    private final boolean export;
+    private final RecordLayout layout;
+    private final LineLedger ledger = new LineLedger();
+
+    /**
+     * Reads the beginning of a file; throws an {@link InvalidInputException} if an option is not
+     * valid.
+     */
+    public ImportFile(InputStream file, ImportOptions options) throws IOException {
+        options.check();
+        InputStream unpacked = unpacked(file);
+        this.head = readHead(unpacked, options);
+        Charset marked = FileText.charsetOf(head);
+        this.in = new SequenceInputStream(new ByteArrayInputStream(head), unpacked);
+        this.options = options;
+        this.charset =
+                marked == null
+                        ? Objects.requireNonNullElse(options.charset(), StandardCharsets.UTF_8)
+                        : marked;
+        String text = FileText.ofHead(head, charset);
+        if (text.indexOf(0) >= 0) {
+            throw new IOException("it has zero bytes, so it is not text");
+        }
+        String start = text.stripLeading();
+        boolean table =
+                !start.isEmpty()
+                        && (options.has(ImportOption.HEADER)
+                                || TableLayout.beginsWithPlainHeader(start, options));
+        if (!table && (start.startsWith("```") || start.startsWith("//"))) {
+            throw new IOException("it begins with a comment or with Markdown; remove those lines");
+        }
+        boolean json =
+                !table
+                        && (start.isEmpty()
+                                || start.startsWith("{")
+                                || start.matches("(?s)\\[\\s*([\\[\\]{\"\\d].*)?"));
+        this.layout =
+                json
+                        ? new JsonLayout(text, options)
+                        : new TableLayout(text, head.length < HEAD_BYTES, options);
+        this.export =
+                !options.choosesKeys()
+                        && (start.startsWith(KeyExport.BROKEN_OFF.strip())
+                                || (layout instanceof JsonLayout records && records.isExport()));
+    }
+
+    /**
+     * Stops at an error, which a damaged archive throws again after the entries before it. Also
+     * stops after the first line of an export, or at the second line of JSON, because a pipe may
+     * take long to bring more.
+     */
+    private static byte[] readHead(InputStream in, ImportOptions options) {
+        byte[] head = new byte[HEAD_BYTES];
+        int length = 0;
+        try {
+            for (int read = 0;
+                    read >= 0 && length < head.length;
+                    read = in.read(head, length, head.length - length)) {
+                length += read;
+                if (options.choosesKeys()
+                        ? JsonRecords.hasSecondObject(head, length)
+                        : beginsWithLineOfExport(head, length)) {
+                    break;
+                }
+            }
+        } catch (IOException e) {
+            // The reader of the entries gets it again.
+        }
+        return Arrays.copyOf(head, length);
+    }
+
+    private static boolean beginsWithLineOfExport(byte[] head, int length) {
+        try {
+            return JsonLineReader.ofExport(new ByteArrayInputStream(head, 0, length)).next()
+                    != null;
+        } catch (IOException | InvalidInputException notYet) {
+            return false;
+        }
+    }
+
+    private static InputStream unpacked(InputStream file) throws IOException {
+        InputStream in = new BufferedInputStream(file);
+        if (beginsWith(in, ZIP)) {
+            throw new IOException(
+                    "it is a zip archive or a workbook; unpack it, or save the sheet as CSV");
+        }
+        if (beginsWith(in, OLD_EXCEL)) {
+            throw new IOException("it is a workbook; save the sheet as CSV");
+        }
+        return beginsWith(in, GZIP) ? new GZIPInputStream(alwaysAvailable(in)) : in;
+    }
+
+    /**
+     * Some versions of Java look for a further member of a gzip file only if bytes are available.
+     */
+    private static InputStream alwaysAvailable(InputStream packed) {
+        return new FilterInputStream(packed) {
+            @Override
+            public int available() {
+                return 1;
+            }
+        };
+    }
+
+    private static boolean beginsWith(InputStream in, byte[] start) throws IOException {
+        in.mark(start.length);
+        byte[] first = in.readNBytes(start.length);
+        in.reset();
+        return Arrays.equals(first, start);
+    }
+
+    /** Whether the file has its own keys, and the options choose no others. */
+    public boolean isExport() {
+        return export;
+    }
+
+    public boolean isTable() {
+        return !export && layout instanceof TableLayout;
+    }
+
+    /** Whether later lines cannot change how the first ones are read. */
+    public boolean isSequence() {
+        return export || (layout instanceof JsonLayout json && json.isSequence());
+    }
+
+    /** Returns the columns of a table, or the fields of the first record that can be a key. */
+    public List<String> fields() {
+        return layout.fields();
+    }
+
+    /** Returns what the file is, such as "a table with semicolons, in UTF-8". */
+    public String description() {
+        return export ? "an export" : layout.description() + ", in " + charset;
+    }
+
+    /** Returns "column" or "field". */
+    public String fieldNoun() {
+        return layout.noun();
+    }
+
+    /** Whether a key can be suggested without a guess about anything else. */
+    public boolean lacksOnlyKey() {
+        return !export && layout.lacksOnlyKey();
+    }
+
+    /** Returns the options, completed by the place of the records if there is only one. */
+    public ImportOptions withPlaceOfRecords() {
+        return lacksOnlyKey()
+                ? ImportQuestion.answersOf(layout.question()).getLast().options()
+                : options;
+    }
+
+    /** Returns what has become of the lines that the {@link #entries} have passed so far. */
+    public LineLedger ledger() {
+        return ledger;
+    }
+
+    /** Throws an {@link ImportQuestion} about what the beginning leaves open, such as the key. */
+    public void requireSettled() throws IOException {
+        ImportQuestion question = export ? null : layout.question();
+        if (question == null) {
+            return;
+        }
+        if (fields().stream().anyMatch(name -> name.contains("\uFFFD"))) {
+            // The names may be garbled. Reading past the first such place asks for the charset.
+            var _ =
+                    new FileText(new ByteArrayInputStream(head), charset, options)
+                            .skip(FileText.ofHead(head, charset).indexOf('\uFFFD') + 1L);
+        }
+        throw question;
+    }
+
+    FileText text() {
+        return new FileText(in, charset, options);
+    }
+
+    /** Reads the {@link #fields} of the first valid records, instead of the {@link #entries}. */
+    List<Map<String, String>> firstRecords() throws IOException {
+        requireSettled();
+        List<Map<String, String>> records = new ArrayList<>();
+        Set<String> offered = Set.copyOf(fields());
+        try {
+            RecordReader reader = layout.open(text(), ledger);
+            long bytes = 0;
+            for (RecordReader.Item item = reader.next();
+                    item != null && bytes < HEAD_BYTES && records.size() < MAX_FIRST_RECORDS;
+                    item = reader.next()) {
+                bytes += item.json().length;
+                if (item.flaw() == null) {
+                    item.fields().keySet().retainAll(offered);
+                    records.add(item.fields());
+                }
+            }
+        } catch (InvalidInputException | JacksonIOException | UncheckedIOException e) {
+            // The check reports it, with its place.
+        }
+        return records;
+    }
+
+    /**
+     * Returns the entries, which can be read once.
+     *
+     * @param chosen selects them by their keys
+     * @param maxValueBytes a larger record is invalid; the lines of an export are not checked
+     */
+    public KeySource entries(Predicate<byte[]> chosen, int maxValueBytes) throws IOException {
+        requireSettled();
+        KeySource all;
+        try {
+            all =
+                    export
+                            ? JsonLineReader.ofExport(in)
+                            : new RecordSource(
+                                    layout.open(text(), ledger),
+                                    options,
+                                    maxValueBytes,
+                                    fieldNoun(),
+                                    ledger);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+        return new KeySource() {
+            @Override
+            public @Nullable KeyLine next() throws IOException {
+                KeyLine next = all.next();
+                while (next != null && !chosen.test(next.key())) {
+                    ledger.add(LineLedger.Reason.NOT_CHOSEN, all.line(), 1);
+                    next = all.next();
+                }
+                return next;
+            }
+
+            @Override
+            public int line() {
+                return all.line();
+            }
+        };
+    }
+}

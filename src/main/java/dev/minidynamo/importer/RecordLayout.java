@@ -1,0 +1,26 @@
+package dev.minidynamo.importer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** Where a file has its records, as its beginning and the options show it. */
+interface RecordLayout {
+
+    /** Returns what the file is, such as "a table with semicolons". */
+    String description();
+
+    /** Returns the columns of a table, or the fields of the first record that can be a key. */
+    List<String> fields();
+
+    /** Returns "column" or "field". */
+    String noun();
+
+    /** Returns what has to be settled before the file is read, such as its key; or null. */
+    @Nullable ImportQuestion question();
+
+    /** Whether the {@link #question} is only about the key, so that its last answer is no guess. */
+    boolean lacksOnlyKey();
+
+    RecordReader open(FileText text, LineLedger ledger);
+}

@@ -1,8 +1,0 @@
-/**
- * The settings from flags, environment, {@code application.yaml} and {@code nodes.json}, and the
- * error messages for invalid settings.
- */
-@NullMarked
-package dev.minidynamo.server.config;
-
-import org.jspecify.annotations.NullMarked;

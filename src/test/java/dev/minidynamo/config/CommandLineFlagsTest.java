@@ -1,0 +1,55 @@
+package dev.minidynamo.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.List;
+import java.util.Map;
+
+class CommandLineFlagsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "-id=n1, --id=n1",
+        "--id=n1, --id=n1",
+        "-data_dir=/a_b, --data-dir=/a_b",
+        "--data_dir=x, --data-dir=x",
+        "--data-dir, --data-dir",
+        "-ae_interval, --ae-interval",
+        "-h, -h",
+        "-, -",
+        "-5, -5",
+        "n_1, n_1",
+    })
+    void everySpellingOfTheFirstProgramBecomesOne(String given, String expected) {
+        assertThat(CommandLineFlags.normalise(given)).containsExactly(expected);
+    }
+
+    @Test
+    void whatFollowsTwoDashesIsNotTouched() {
+        List<String> out = List.of(CommandLineFlags.normalise("put", "--", "-data_dir", "v"));
+        assertThat(out).containsExactly("put", "--", "-data_dir", "v");
+    }
+
+    @Test
+    void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
+        CommandSpec spec = CommandSpec.create();
+        new FlagDefinitions(spec).addClusterFlags();
+        CommandLine line = new CommandLine(spec).setUnmatchedArgumentsAllowed(true);
+
+        List<String> others =
+                line.parseArgs("--insecure", "--server.port=8090", "--ae", "false", "--hints")
+                        .unmatched();
+
+        CommandLineFlags flags = CommandLineFlags.of(spec, others);
+        assertThat(flags.values())
+                .isEqualTo(Map.of("insecure", "true", "ae", "false", "hints", "true"));
+        assertThat(flags.properties()).containsExactly("--server.port=8090");
+    }
+}
