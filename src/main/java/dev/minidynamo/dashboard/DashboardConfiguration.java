@@ -11,8 +11,8 @@ import dev.minidynamo.dashboard.proxy.KeyProxyHandler;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.web.ApiOptions;
 
 import jakarta.servlet.MultipartConfigElement;
 

@@ -1,7 +1,6 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.kv.KeyArgumentResolver;
@@ -10,6 +9,7 @@ import dev.minidynamo.server.loop.AsyncResponseHandler;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.ApiOptions;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -2,7 +2,6 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.DiskWorkerThread;
@@ -25,6 +24,7 @@ import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.web.ApiOptions;
 
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.log.OutageLog;
 import dev.minidynamo.server.replication.HttpTransport;
@@ -11,6 +10,7 @@ import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.web.ApiOptions;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.web.ProblemException;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

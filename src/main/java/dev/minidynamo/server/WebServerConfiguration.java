@@ -1,11 +1,7 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.gate.ActuatorPaths;
-import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.gate.NodeRequestGate;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemErrorHandler;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.loop.ConnectionLimiter;
@@ -13,6 +9,10 @@ import dev.minidynamo.server.loop.EventLoopConnector;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.ProblemErrorHandler;
+import dev.minidynamo.web.gate.ActuatorPaths;
+import dev.minidynamo.web.gate.HttpErrorCounter;
 
 import io.micrometer.observation.ObservationRegistry;
 

@@ -2,12 +2,12 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.app.node.NodeTestSetup;
 import dev.minidynamo.config.ApiProperties;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.web.ApiOptions;
 
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;

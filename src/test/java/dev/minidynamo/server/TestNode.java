@@ -5,7 +5,6 @@ import dev.minidynamo.server.admin.HealthController;
 import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyController;
@@ -48,6 +47,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.store.version.VersionSource;
+import dev.minidynamo.web.ApiOptions;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;

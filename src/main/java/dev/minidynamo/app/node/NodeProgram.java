@@ -19,7 +19,6 @@ import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.JoinTask;
 import dev.minidynamo.server.NodeApplication;
 import dev.minidynamo.server.NodeAssemblyCustomizer;
-import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.gate.NodeRoute;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -31,6 +30,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.node.NodeNotes;
+import dev.minidynamo.web.gate.ActuatorPaths;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package dev.minidynamo.app.node;
 
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.teaching.node.NodeNotes;
 import dev.minidynamo.teaching.node.ReplayNotesJson;
 import dev.minidynamo.teaching.replay.capture.ReplayNoteBuffer;
+import dev.minidynamo.web.ProblemException;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

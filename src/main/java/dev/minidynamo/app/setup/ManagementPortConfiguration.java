@@ -4,7 +4,7 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
 import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardRequestGate;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.web.ProblemException;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletResponse;

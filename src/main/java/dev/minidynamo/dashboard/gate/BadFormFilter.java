@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.gate;
 
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.ProblemException;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

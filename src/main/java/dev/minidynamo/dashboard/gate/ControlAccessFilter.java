@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.gate;
 
-import dev.minidynamo.server.gate.ActuatorPaths;
-import dev.minidynamo.server.http.AuthorizationHeader;
-import dev.minidynamo.server.http.HostAndOriginCheck;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.AuthorizationHeader;
+import dev.minidynamo.web.HostAndOriginCheck;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.gate.ActuatorPaths;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

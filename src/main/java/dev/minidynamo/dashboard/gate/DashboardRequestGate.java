@@ -1,17 +1,17 @@
 package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.config.Settings;
-import dev.minidynamo.server.gate.BodyLimits;
-import dev.minidynamo.server.gate.BufferedRequest;
-import dev.minidynamo.server.gate.KeyOriginsHandler;
-import dev.minidynamo.server.gate.RequestBodyReader;
-import dev.minidynamo.server.gate.RequestGate;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.HttpBodyMemoryBudget;
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.UriKeyParser;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.HttpBodyMemoryBudget;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.UriKeyParser;
+import dev.minidynamo.web.gate.BodyLimits;
+import dev.minidynamo.web.gate.BufferedRequest;
+import dev.minidynamo.web.gate.KeyOriginsHandler;
+import dev.minidynamo.web.gate.RequestBodyReader;
+import dev.minidynamo.web.gate.RequestGate;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.http.HttpURI;

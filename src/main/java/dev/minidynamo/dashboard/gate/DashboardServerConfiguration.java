@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.gate;
 
 import dev.minidynamo.config.EagerBeans;
 import dev.minidynamo.config.Settings;
-import dev.minidynamo.server.gate.HttpErrorCounter;
-import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.gate.HttpErrorCounter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.proxy.ProxyHandler;

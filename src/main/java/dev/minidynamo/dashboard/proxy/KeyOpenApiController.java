@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.proxy;
 
-import dev.minidynamo.server.http.AbstractOpenApiController;
+import dev.minidynamo.web.AbstractOpenApiController;
 
 import org.springframework.web.bind.annotation.RestController;
 

@@ -3,11 +3,11 @@ package dev.minidynamo.dashboard.proxy;
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.process.NodeProcessView;
-import dev.minidynamo.server.gate.KeyOriginsHandler;
-import dev.minidynamo.server.http.HostAndOriginCheck;
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.extensions.batches.BatchOperation;
+import dev.minidynamo.web.HostAndOriginCheck;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.gate.KeyOriginsHandler;
 
 import org.eclipse.jetty.client.ByteBufferRequestContent;
 import org.eclipse.jetty.http.HttpFields;

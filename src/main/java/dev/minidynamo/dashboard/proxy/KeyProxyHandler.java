@@ -3,11 +3,11 @@ package dev.minidynamo.dashboard.proxy;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.process.NodeProcessView;
-import dev.minidynamo.server.gate.KeyOriginsHandler;
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.gate.KeyOriginsHandler;
 
 import org.eclipse.jetty.client.DuplexConnectionPool;
 import org.eclipse.jetty.client.HttpClient;

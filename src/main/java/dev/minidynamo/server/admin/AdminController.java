@@ -3,13 +3,13 @@ package dev.minidynamo.server.admin;
 import dev.minidynamo.api.AntiEntropyCommand;
 import dev.minidynamo.api.HintCommand;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package dev.minidynamo.server.admin;
 
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

@@ -3,12 +3,8 @@ package dev.minidynamo.server.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.api.JsonMapping;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.UriKeyParser;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -17,6 +13,10 @@ import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.UriKeyParser;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PostMapping;

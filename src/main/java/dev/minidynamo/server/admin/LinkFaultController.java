@@ -2,9 +2,9 @@ package dev.minidynamo.server.admin;
 
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.server.http.AbstractOpenApiController;
+import dev.minidynamo.web.AbstractOpenApiController;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;

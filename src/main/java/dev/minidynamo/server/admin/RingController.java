@@ -3,7 +3,6 @@ package dev.minidynamo.server.admin;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.api.MembersReport.Move;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
@@ -11,6 +10,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;

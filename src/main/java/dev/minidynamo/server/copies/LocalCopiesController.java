@@ -4,12 +4,12 @@ import dev.minidynamo.api.HintPage;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.index.KeyFolderPage;
 import dev.minidynamo.store.storage.index.KeyFolderQuery;
+import dev.minidynamo.web.ProblemException;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

@@ -1,13 +1,14 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.AuthorizationHeader;
-import dev.minidynamo.server.http.HostAndOriginCheck;
-import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.UriKeyParser;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.AuthorizationHeader;
+import dev.minidynamo.web.HostAndOriginCheck;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.UriKeyParser;
+import dev.minidynamo.web.gate.KeyOriginsHandler;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;

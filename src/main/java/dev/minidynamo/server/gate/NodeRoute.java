@@ -1,6 +1,7 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.config.CommandException;
+import dev.minidynamo.web.gate.ActuatorPaths;
 
 import java.util.List;
 

@@ -1,10 +1,11 @@
 package dev.minidynamo.server.gate;
 
-import static dev.minidynamo.server.http.HttpBodyMemoryBudget.SMALL_BODY_BYTES;
+import static dev.minidynamo.web.HttpBodyMemoryBudget.SMALL_BODY_BYTES;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.HttpBodyMemoryBudget;
+import dev.minidynamo.web.gate.BodyLimits;
 
 /**
  * The limits of one {@link NodeRoute}. Each route has memory of its own, so that clients cannot

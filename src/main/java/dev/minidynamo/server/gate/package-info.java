@@ -1,7 +1,4 @@
-/**
- * The Jetty handlers that every request passes before it reaches Spring. They see the request as it
- * was sent, decide who may enter, and limit the memory for bodies.
- */
+/** The gate of a node: who may enter each route, and how large its bodies may be. */
 @NullMarked
 package dev.minidynamo.server.gate;
 

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.http;
 
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.ProblemException;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.http;
 
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.ApiOptions;
 
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;

@@ -1,6 +1,5 @@
 /**
- * What all servers share: requests and their queries, the forms of {@code /kv}, credentials, the
- * memory for bodies, and responses.
+ * What the controllers of a node share: calls to the event loop, a view of the ring, and the drain.
  */
 @NullMarked
 package dev.minidynamo.server.http;

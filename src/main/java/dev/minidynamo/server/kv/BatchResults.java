@@ -5,8 +5,6 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.api.SiblingValue;
 import dev.minidynamo.api.ValueFields;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.coordinator.operation.WriteOutcome;
 import dev.minidynamo.store.extensions.batches.BatchListener;
@@ -15,6 +13,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 

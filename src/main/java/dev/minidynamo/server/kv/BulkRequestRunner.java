@@ -1,8 +1,8 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.KeyLimits;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.KeyRoute;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.ApiOptions;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.RawRequest;
 
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.server.http.KeyRoute;
+import dev.minidynamo.web.KeyRoute;
 
 import jakarta.servlet.http.HttpServletRequest;
 

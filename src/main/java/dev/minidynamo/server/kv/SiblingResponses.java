@@ -2,13 +2,13 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.api.KeyHeaders;
 import dev.minidynamo.api.SiblingValue;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;

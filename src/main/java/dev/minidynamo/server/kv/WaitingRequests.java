@@ -1,14 +1,14 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ConditionalRequests;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.ReadOutcome;
 import dev.minidynamo.store.extensions.lists.ListOutcome;
 import dev.minidynamo.store.extensions.waiting.WaitingClient;
 import dev.minidynamo.store.extensions.waiting.WaitingReads;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ConditionalRequests;
+import dev.minidynamo.web.ProblemException;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;

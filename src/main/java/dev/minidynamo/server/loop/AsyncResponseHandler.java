@@ -1,9 +1,9 @@
 package dev.minidynamo.server.loop;
 
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;

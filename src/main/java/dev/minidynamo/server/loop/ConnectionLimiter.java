@@ -1,7 +1,7 @@
 package dev.minidynamo.server.loop;
 
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.web.ApiOptions;
 
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;

@@ -1,12 +1,12 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.gate.ActuatorPaths;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.web.gate.ActuatorPaths;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;

@@ -1,8 +1,5 @@
 package dev.minidynamo.server.replication;
 
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
@@ -18,6 +15,9 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
-import dev.minidynamo.server.gate.HttpErrorCounter;
 import dev.minidynamo.server.http.RawHttp;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.RawRequest;
+import dev.minidynamo.web.gate.HttpErrorCounter;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -2,8 +2,8 @@ package dev.minidynamo.server.added;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.web.ProblemException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.BDDMockito.given;
 
 import dev.minidynamo.server.admin.HealthController;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.web.BufferedResponse;
+import dev.minidynamo.web.ProblemException;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

@@ -2,7 +2,7 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.http.ConditionalRequests;
+import dev.minidynamo.web.ConditionalRequests;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;

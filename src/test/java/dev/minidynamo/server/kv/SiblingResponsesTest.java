@@ -3,13 +3,13 @@ package dev.minidynamo.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.SiblingsCodec;
+import dev.minidynamo.web.ProblemException;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.web.ApiOptions;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

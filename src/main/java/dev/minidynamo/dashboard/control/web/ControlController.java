@@ -11,7 +11,7 @@ import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.LinkFaultRequest;
 import dev.minidynamo.process.NodeProcessControl;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.web.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.web;
 
 import dev.minidynamo.api.KeyLimits;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
 import org.springframework.boot.context.properties.bind.Binder;

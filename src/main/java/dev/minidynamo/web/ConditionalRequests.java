@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.web;
 
 import dev.minidynamo.store.extensions.conditions.WriteCondition;
 

@@ -1,8 +1,8 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
-import dev.minidynamo.server.http.ProblemErrorHandler;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.UriKeyParser;
+import dev.minidynamo.web.ProblemErrorHandler;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletHandler;
 import org.eclipse.jetty.http.HttpFields;

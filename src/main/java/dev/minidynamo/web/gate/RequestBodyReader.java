@@ -1,8 +1,8 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
-import dev.minidynamo.server.http.HttpBodyMemoryBudget;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.HttpBodyMemoryBudget;
+import dev.minidynamo.web.ProblemException;
+import dev.minidynamo.web.RawRequest;
 
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;

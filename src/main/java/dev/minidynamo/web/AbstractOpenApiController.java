@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 

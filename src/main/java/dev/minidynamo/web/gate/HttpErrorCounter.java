@@ -1,6 +1,6 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
-import dev.minidynamo.server.http.KeyRoute;
+import dev.minidynamo.web.KeyRoute;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,6 +1,6 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
-import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.web.HttpBodyMemoryBudget;
 
 /**
  * The limits for the body of a request.

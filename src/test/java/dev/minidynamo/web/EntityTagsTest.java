@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

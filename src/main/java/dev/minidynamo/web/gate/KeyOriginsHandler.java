@@ -1,4 +1,4 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;

@@ -1,4 +1,4 @@
-package dev.minidynamo.server.http;
+package dev.minidynamo.web;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;

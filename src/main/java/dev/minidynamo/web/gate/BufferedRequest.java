@@ -1,8 +1,8 @@
-package dev.minidynamo.server.gate;
+package dev.minidynamo.web.gate;
 
-import dev.minidynamo.server.http.HttpBodyMemoryBudget;
-import dev.minidynamo.server.http.KeyRoute;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.web.HttpBodyMemoryBudget;
+import dev.minidynamo.web.KeyRoute;
+import dev.minidynamo.web.RawRequest;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
