@@ -1,7 +1,11 @@
 /**
- * Mini Dynamo. Each of the six packages uses only those before it: {@code store}, {@code client},
- * {@code server}, {@code dashboard}, {@code teaching}, {@code cli}. The Dynamo paper is in the
- * first.
+ * Mini Dynamo. The Dynamo paper is in {@code store}, and {@code app} puts each program together.
+ *
+ * <p>Each package uses only those before it: {@code store}, {@code api}, {@code client}, {@code
+ * importer}, {@code config}, {@code web}, {@code server}, {@code process}, {@code dashboard},
+ * {@code teaching}, {@code app}, {@code cli}. The one exception is that {@code app} starts the JVMs
+ * of nodes through {@code cli.launch}. Only {@code app} and {@code cli} use {@code server}, the
+ * node.
  */
 @NullMarked
 package dev.minidynamo;

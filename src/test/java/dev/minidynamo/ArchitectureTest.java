@@ -1,18 +1,24 @@
 package dev.minidynamo;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
+import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.cli.launch.Launcher;
 import dev.minidynamo.store.model.Bytes;
 
@@ -25,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
 
 import java.io.IOException;
 import java.net.URL;
@@ -96,24 +103,64 @@ class ArchitectureTest {
                         .that()
                         .resideInAnyPackage(PackageRules.packages(List.of(layer)))
                         .should()
-                        .dependOnClassesThat()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.after(layer)))
+                        .dependOnClassesThat(forbiddenTo(layer))
                         .allowEmptyShould(true));
     }
 
+    private static DescribedPredicate<JavaClass> forbiddenTo(String layer) {
+        DescribedPredicate<JavaClass> later =
+                resideInAnyPackage(PackageRules.packages(PackageRules.after(layer)));
+        return layer.equals("app") ? later.and(resideOutsideOfPackage(PackageRules.LAUNCH)) : later;
+    }
+
     @Test
-    void aNodeSharesOnlyThePackageApiWithItsClients() {
+    void onlyTheProgramsAndTheCommandsUseThePackageOfTheNode() {
+        check(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages(
+                                PackageRules.packages(List.of("server", "app", "cli")))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(PackageRules.packages(List.of("server"))));
+    }
+
+    @Test
+    void aCommandStartsAServerOnlyThroughItsProgram() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(PackageRules.packages(List.of("cli")))
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAnyPackage(PackageRules.packages(List.of("app")))
+                                        .and(not(assignableTo(ServerProgram.class)))));
+        check(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(ServerProgram.class)
+                        .should()
+                        .callConstructorWhere(
+                                describe(
+                                        "creates a Spring application",
+                                        call ->
+                                                call.getTargetOwner()
+                                                        .isEquivalentTo(SpringApplication.class))));
+    }
+
+    @Test
+    void aNodeDoesNotUseTheCodeOfItsClients() {
         check(
                 noClasses()
                         .that()
                         .resideInAnyPackage(PackageRules.packages(List.of("server")))
                         .should()
                         .dependOnClassesThat()
-                        .resideInAnyPackage(PackageRules.packages(List.of("client"))));
+                        .resideInAnyPackage(PackageRules.packages(List.of("client", "importer"))));
     }
 
     @Test
-    void onlyTheMainClassIsOutsideTheSevenPackages() {
+    void onlyTheMainClassIsOutsideTheLayers() {
         check(
                 classes()
                         .that()
@@ -132,7 +179,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void thePictureInTheManualShowsTheSevenPackagesAndThoseOfTheStore() throws IOException {
+    void thePictureInTheManualShowsTheLayersAndThePackagesOfTheStore() throws IOException {
         String[] inStore =
                 SOURCES.resolve("dev/minidynamo/store")
                         .toFile()

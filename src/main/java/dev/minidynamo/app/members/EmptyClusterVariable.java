@@ -28,7 +28,8 @@ public final class EmptyClusterVariable {
      * Sets the old name if the variable is empty and there is data under this name. Returns whether
      * it has.
      */
-    public static boolean keepOldName(ConfigurableEnvironment environment, Predicate<String> hasData) {
+    public static boolean keepOldName(
+            ConfigurableEnvironment environment, Predicate<String> hasData) {
         boolean empty =
                 environment.containsProperty("DYNAMO_CLUSTER")
                         && environment.getProperty(PROPERTY, "").isBlank();

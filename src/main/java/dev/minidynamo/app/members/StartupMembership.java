@@ -255,7 +255,8 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
      * Returns the address at which the other nodes reach a joining node, or null if the user has
      * not set it.
      */
-    public static @Nullable HostPort reachedAt(Settings settings, ConfigurableEnvironment environment) {
+    public static @Nullable HostPort reachedAt(
+            Settings settings, ConfigurableEnvironment environment) {
         return settings.addr() == null
                 ? ListenAddressResolver.given(settings, environment)
                 : settings.addr();

@@ -116,7 +116,8 @@ public final class NodeProcessLauncher {
      * Starts all planned nodes: as child processes, unless there is a {@link NodeStarter} among the
      * beans. Without a planner, no nodes can be added later.
      */
-    public ProcessSupervisor start(NodeClient http, @Nullable NewNodePlanner planner, BeanFactory beans) {
+    public ProcessSupervisor start(
+            NodeClient http, @Nullable NewNodePlanner planner, BeanFactory beans) {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
                         cluster,
