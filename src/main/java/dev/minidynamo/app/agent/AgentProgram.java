@@ -71,11 +71,6 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
     }
 
     @Override
-    protected void started(Startup startup, ApplicationContext context) {
-        startup.launcher().awaitUp();
-    }
-
-    @Override
     protected Startup prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
         StartupMembership membership =
@@ -105,5 +100,10 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
                         Boolean.TRUE.equals(settings.faultInjection())));
         NodeClient http = nodeClient(settings, tls);
         return new Startup(launcher, launcher.start(http, null, context.getBeanFactory()));
+    }
+
+    @Override
+    protected void started(Startup startup, ApplicationContext context) {
+        startup.launcher().awaitUp();
     }
 }

@@ -96,33 +96,6 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
     }
 
     @Override
-    protected void started(Startup startup, ApplicationContext context) {
-        Settings settings = context.getBean(Settings.class);
-        StartupMembership membership = startup.membership();
-        if (!settings.supervised()) { // otherwise the parent process reports that the node is up
-            HostPort listen = ListenAddressResolver.of(context.getEnvironment());
-            OpenPort port = context.getBean(PortCheck.class).port();
-            if (port.tls() && settings.tls() == null) {
-                LOG.warn(
-                        "server.ssl applies only to clients. Before another node joins, replace it"
-                                + " by the setting tls.");
-            }
-            LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
-        }
-        Node node = context.getBean(Node.class);
-        if (membership.joins()) {
-            EventLoop loop = context.getBean(EventLoop.class);
-            ServerProcess process = context.getBean(ServerProcess.class);
-            loop.execute(new JoinTask(node, loop, membership.self(), process)::requestJoin);
-        } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
-            LOG.warn(
-                    "{} was removed from the ring and serves no keys. To join again, move its"
-                            + " data folder away; export --data-dir can still read it.",
-                    settings.id());
-        }
-    }
-
-    @Override
     protected Startup prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
         StartupMembership membership = findMembership(settings, tls, context);
@@ -150,6 +123,33 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         ListenAddressResolver.set(context, listen, tls);
         PortCheck.addTo(context, PortRequirements.of(tls, !isAlone(settings, membership)));
         return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
+    }
+
+    @Override
+    protected void started(Startup startup, ApplicationContext context) {
+        Settings settings = context.getBean(Settings.class);
+        StartupMembership membership = startup.membership();
+        if (!settings.supervised()) { // otherwise the parent process reports that the node is up
+            HostPort listen = ListenAddressResolver.of(context.getEnvironment());
+            OpenPort port = context.getBean(PortCheck.class).port();
+            if (port.tls() && settings.tls() == null) {
+                LOG.warn(
+                        "server.ssl applies only to clients. Before another node joins, replace it"
+                                + " by the setting tls.");
+            }
+            LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
+        }
+        Node node = context.getBean(Node.class);
+        if (membership.joins()) {
+            EventLoop loop = context.getBean(EventLoop.class);
+            ServerProcess process = context.getBean(ServerProcess.class);
+            loop.execute(new JoinTask(node, loop, membership.self(), process)::requestJoin);
+        } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
+            LOG.warn(
+                    "{} was removed from the ring and serves no keys. To join again, move its"
+                            + " data folder away; export --data-dir can still read it.",
+                    settings.id());
+        }
     }
 
     /** Whether only clients call this node: it has no parent process, and knows no other node. */
