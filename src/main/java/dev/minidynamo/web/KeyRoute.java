@@ -37,13 +37,10 @@ public final class KeyRoute {
                     "repair",
                     "complete",
                     "wait");
+
+    /** A delete and a batch have no parameter that these lists lack. */
     private static final List<String> ALL_PARAMETERS =
-            Stream.of(
-                            PUT_PARAMETERS,
-                            GET_PARAMETERS,
-                            DELETE_PARAMETERS,
-                            BATCH_PARAMETERS,
-                            LIST_PARAMETERS)
+            Stream.of(PUT_PARAMETERS, GET_PARAMETERS, LIST_PARAMETERS)
                     .flatMap(List::stream)
                     .toList();
 

@@ -46,4 +46,20 @@ class PeerCapabilitiesTest {
         capabilities.observe(n2VouchesFor(ring));
         assertThat(capabilities.unreportedMembers()).isEmpty();
     }
+
+    @Test
+    void aPeerKnowsTurnsOnlyIfItsLastMessageSaysSo() {
+        Ring ring = ringOf(N1, N2);
+        PeerCapabilities capabilities =
+                new PeerCapabilities(N1, ring, /* horizon= */ null, List.of(), _ -> {});
+        assertThat(capabilities.knowsTurns(N1)).isTrue();
+        assertThat(capabilities.knowsTurns(N2)).isFalse();
+
+        capabilities.observe(n2VouchesFor(ring));
+        assertThat(capabilities.knowsTurns(N2)).isTrue();
+
+        capabilities.observe(
+                new BatchHeader(N2, ring.fingerprint(), 0, 0, RecordCountWatermark.NONE));
+        assertThat(capabilities.knowsTurns(N2)).isFalse();
+    }
 }
