@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The paths, methods and parameters of {@code /kv}, for a node and for the dashboard's proxy. */
+/**
+ * Defines the paths, methods and parameters of {@code /kv}. Nodes and the dashboard's proxy both
+ * use these definitions.
+ */
 public final class KeyRoute {
 
     public static final String PATH = "/kv/";

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * The parameters of a raw query string, as bytes. A {@code +} is a space, as in an HTML form. The
  * servlet API is not used, because it also looks for parameters in the body of a form. That body is
- * the value to store. A query is parsed once, for its {@link RawRequest}.
+ * the value to store. Each query is parsed only once, and {@link RawRequest} holds the result.
  */
 public final class QueryParameters {
 
