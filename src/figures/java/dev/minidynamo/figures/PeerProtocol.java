@@ -16,7 +16,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.util.Base64;
 
-/** How {@link PeersIT} reads and writes in each store. A wrong answer is an exception. */
+/** How {@link PeerLoad} reads and writes in each store. A wrong answer is an exception. */
 enum PeerProtocol {
     MINI_DYNAMO {
         @Override
