@@ -9,10 +9,9 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Java's optimising compiler. In a dashboard or agent it would take a third of the processor time
- * of the start, while the nodes need that time too. In an import or export it would take half.
- * Users start these processes with {@code java -jar}, and so without an option that switches it
- * off.
+ * Java's optimising compiler. During the start of a dashboard or agent, and during an export, it
+ * would take processor time that the nodes need. Users start these processes with {@code java
+ * -jar}, and so without an option that switches it off.
  *
  * <p>The cost of running without it is that requests to the dashboard's port are slower.
  */
