@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
 
+import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 import java.io.IOException;
@@ -29,11 +30,19 @@ import java.util.regex.Pattern;
 class ManualTest {
 
     private static final Pattern COMMAND =
-            Pattern.compile("(?m)(?:-jar target/mini-dynamo\\.jar|^mini-dynamo)( [^`#'|>\\n]+)");
+            Pattern.compile(
+                    "(?m)(?:-jar target/mini-dynamo\\.jar|^mini-dynamo)( [-a-z][^`#'|>\\n]+)");
     private static final Pattern NODES_JSON = Pattern.compile("(?s)```json nodes\n(.*?)```");
 
     private static List<MatchResult> found(Pattern pattern, String page) throws IOException {
         return pattern.matcher(Files.readString(Path.of("docs", page))).results().toList();
+    }
+
+    /** A server's command accepts unknown flags at first, because they may be Spring's. */
+    private static void parse(String... arguments) {
+        CommandLine command =
+                MainCommand.commandLine().parseArgs(arguments).asCommandLineList().getLast();
+        CommandLineFlags.of(command.getCommandSpec(), command.getUnmatchedArguments());
     }
 
     @Test
@@ -45,11 +54,12 @@ class ManualTest {
                         "operating.md",
                         "emergencies.md",
                         "benchmarks.md",
+                        "troubleshooting.md",
                         "../README.md")) {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments =
                         CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
-                assertThatCode(() -> MainCommand.commandLine().parseArgs(arguments))
+                assertThatCode(() -> parse(arguments))
                         .as(command.group())
                         .doesNotThrowAnyException();
                 commands++;
