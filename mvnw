@@ -19,7 +19,7 @@
 # ----------------------------------------------------------------------------
 
 # ----------------------------------------------------------------------------
-# Apache Maven Wrapper startup batch script, version 3.3.2, with the changes that CONTRIBUTING.md lists
+# Apache Maven Wrapper startup batch script, version 3.3.2, with the changes that .ci/test-mvnw checks
 #
 # Optional ENV vars
 # -----------------
