@@ -110,8 +110,8 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             nodes.print(
                     "Data folder: " + LocalCluster.folders(settings).root().toAbsolutePath(),
                     MavenAdvice.addTo(
-                            "For another number of nodes, use --nodes=5. To configure more, run the"
-                                    + " command init and edit nodes.json."),
+                            "For another number of nodes, use --nodes=5. To configure more, edit"
+                                    + " nodes.json. The command init creates it if it is missing."),
                     "");
         }
     }
