@@ -19,7 +19,7 @@ class JavaOptionVariablesTest {
                 "-agentlib:jdwp=transport=dt_socket,server=y,address=5005 -Dx=1|-Dx=1",
                 "-Dcom.sun.management.jmxremote.port=9999"
                         + " -Dcom.sun.management.jmxremote.ssl=false|''",
-                "-XX:+UseCompactObjectHeaders -javaagent:a.jar|-XX:+UseCompactObjectHeaders"
+                "-XX:+UseStringDeduplication -javaagent:a.jar|-XX:+UseStringDeduplication"
                         + " -javaagent:a.jar",
             })
     void aNodeInheritsNoDebuggerJmxOrCollectorOptions(String given, String inherited) {

@@ -74,4 +74,10 @@ class NodeCommandLineTest {
     void aNodeWhoseHeapIsExhaustedEnds() {
         assertThat(NodeCommandLine.jvmFlags("256m", 2)).contains("-XX:+ExitOnOutOfMemoryError");
     }
+
+    @Test
+    void noNodeGetsCompactObjectHeadersWhichCanCorruptCopiedBytes() {
+        assertThat(NodeCommandLine.jvmFlags("256m", 2))
+                .noneMatch(option -> option.contains("CompactObjectHeaders"));
+    }
 }

@@ -30,11 +30,7 @@ public final class ClusterPlan {
     public static final List<String> JVM_FLAGS =
             Stream.concat(
                             QUICK_START.stream(),
-                            Stream.of(
-                                    "-Xmx256m",
-                                    "-Xms32m",
-                                    "-XX:+UseCompactObjectHeaders",
-                                    "--enable-native-access=ALL-UNNAMED"))
+                            Stream.of("-Xmx256m", "-Xms32m", "--enable-native-access=ALL-UNNAMED"))
                     .toList();
 
     final int nodes;
