@@ -42,10 +42,12 @@ public enum ReleasedJar {
     /** Conditional writers ask no other node for their turn. */
     BEFORE_TURNS("516244f4"),
     /** It ignores the settings in {@code nodes.json} once a node has joined or left. */
-    V1_4_0_AT_6AABA1FB("6aaba1fb");
+    V1_4_0_AT_6AABA1FB("6aaba1fb"),
+    /** It starts its nodes with compact object headers. */
+    V1_5_0_AT_7FA5F9E1("7fa5f9e1");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = V1_4_0_AT_6AABA1FB;
+    public static final ReleasedJar LAST = V1_5_0_AT_7FA5F9E1;
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
