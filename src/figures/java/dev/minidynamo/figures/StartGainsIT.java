@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.cli.launch.CachedProgram;
 import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.KeyFile;
 import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +33,6 @@ import java.util.TreeMap;
 class StartGainsIT {
 
     private static final int PAIRS = 3;
-    private static final int EXPORTED_KEYS = 100_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path PACKAGE = Path.of("target/dist/mini-dynamo/bin/mini-dynamo");
 
@@ -57,8 +54,6 @@ class StartGainsIT {
             List.of("-XX:CompilationMode=quick-only", "-XX:CompilationMode=default");
 
     private static final Medians MEDIANS = new Medians();
-
-    @TempDir private Path files;
 
     @BeforeAll
     static void createTheClassCache() {
@@ -109,15 +104,9 @@ class StartGainsIT {
         assertThat(PACKAGE).as("the package of ./mvnw -Pdist package").exists();
         try (Cluster cluster = new Cluster(List.of(), Map.of())) {
             String url = "http://" + HOST + ":" + cluster.ports.getFirst();
-            KeyFile keys = KeyFile.write(files, EXPORTED_KEYS);
-            keys.importTo(url);
-            keys.exportFrom(url); // Java compiles the nodes' code
-            List<String> get = List.of(PACKAGE.toString(), "get", KeyFile.key(0), "--url=" + url);
+            List<String> get = List.of(PACKAGE.toString(), "get", "ready", "--url=" + url);
+            seconds(get, Map.of()); // the node loads the classes of a read
             for (int pair = 0; pair < PAIRS; pair++) {
-                compare(
-                        "the compiler switch in an export, seconds",
-                        seconds(export(List.of(), url), Map.of()),
-                        seconds(export(NO_COMPILER_SWITCH, url), Map.of()));
                 compare(
                         "the cache of commands, seconds",
                         seconds(get, Map.of()),
@@ -176,14 +165,6 @@ class StartGainsIT {
             return cluster.dashboard.handle().info().totalCpuDuration().orElseThrow().toMillis()
                     / 1e3;
         }
-    }
-
-    private List<String> export(List<String> options, String url) {
-        List<String> command = new ArrayList<>(List.of(RealProcess.java()));
-        command.addAll(options);
-        command.addAll(List.of("-jar", RealProcess.jar().toString(), "export", "--url=" + url));
-        command.add(files.resolve("export.jsonl").toString());
-        return command;
     }
 
     private static double seconds(List<String> command, Map<String, String> environment)

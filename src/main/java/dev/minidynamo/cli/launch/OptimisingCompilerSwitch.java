@@ -9,9 +9,9 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Java's optimising compiler. During the start of a dashboard or agent, and during an export, it
- * would take processor time that the nodes need. Users start these processes with {@code java
- * -jar}, and so without an option that switches it off.
+ * Switches off Java's optimising compiler in a dashboard or an agent. During their start, it would
+ * take processor time that the nodes need. Users start these processes with {@code java -jar}, and
+ * so without an option that switches it off.
  *
  * <p>The cost of running without it is that requests to the dashboard's port are slower.
  */
@@ -19,25 +19,14 @@ public final class OptimisingCompilerSwitch {
 
     private OptimisingCompilerSwitch() {}
 
-    /** Switches the compiler off if this kind of process is faster without it. */
-    public static void setFor(ProcessKind kind) {
-        switch (kind) {
-            case SUPERVISOR -> disable();
-            case BULK_COMMAND ->
-                    Thread.ofPlatform().daemon().start(OptimisingCompilerSwitch::disable);
-            case NODE, LESSONS, COMMAND -> {}
-        }
-    }
-
     /** Leaves this process to the quick compiler, with a compiler directive (JEP 165). */
-    private static void disable() {
+    public static void disable() {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(option -> option.matches(".*(=quick-only|TieredStopAtLevel=1)"))) {
             return; // the image and spring-boot:run have switched it off already
         }
         try {
             Path directive = Files.createTempFile("mini-dynamo-", ".json");
-            directive.toFile().deleteOnExit(); // another thread may end the process meanwhile
             try {
                 Files.writeString(directive, "[{match: \"*.*\", c2: {Exclude: true}}]");
                 ManagementFactory.getPlatformMBeanServer()

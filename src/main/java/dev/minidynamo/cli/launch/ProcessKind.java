@@ -13,8 +13,6 @@ public enum ProcessKind {
     SUPERVISOR,
     /** The server of the lessons. */
     LESSONS,
-    /** A command that moves many keys from or to running nodes. */
-    BULK_COMMAND,
     /** Any other command, or a request for the help or the version. */
     COMMAND;
 
@@ -29,7 +27,6 @@ public enum ProcessKind {
         return switch (words.getFirst()) {
             case "agent", "console" -> SUPERVISOR;
             case "simulate" -> LESSONS;
-            case "import", "export", "list" -> has(words, "--data-dir.*") ? COMMAND : BULK_COMMAND;
             default -> COMMAND;
         };
     }

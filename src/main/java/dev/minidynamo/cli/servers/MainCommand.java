@@ -92,7 +92,9 @@ public final class MainCommand extends AbstractServerCommand {
         if (kind.isServer()) {
             prepareServer();
         }
-        OptimisingCompilerSwitch.setFor(kind);
+        if (kind == ProcessKind.SUPERVISOR) {
+            OptimisingCompilerSwitch.disable();
+        }
         int status = execute(args);
         if (status != RUNNING) {
             if (!kind.isServer()) {

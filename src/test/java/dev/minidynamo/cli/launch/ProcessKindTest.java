@@ -32,7 +32,7 @@ class ProcessKindTest {
         "--config=x -id n1, NODE",
         "--dynamo.id=n1, NODE",
         "simulate, LESSONS",
-        "import keys.jsonl, BULK_COMMAND",
+        "import keys.jsonl, COMMAND",
         "export --data-dir=backup, COMMAND",
         "get simulate, COMMAND",
         "-h, COMMAND",
