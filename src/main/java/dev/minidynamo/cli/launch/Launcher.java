@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +37,7 @@ public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] args) throws Exception {
+        chooseLaunchMechanism(System.getProperties());
         if (Runtime.version().feature() < JavaInstallations.NEEDED_JAVA) {
             System.exit(relaunch(args));
         }
@@ -44,6 +46,21 @@ public final class Launcher {
             endAfter(launcher, () -> System.exit(1));
         }
         Class.forName(PROGRAM).getMethod("main", String[].class).invoke(null, (Object) args);
+    }
+
+    /**
+     * Lets Java start processes without the helper program in its own folder. After an update of
+     * Java, that helper refuses to work for a process that still runs (JDK-8325621), and an agent
+     * could no longer restart its node. On macOS, the helper stays, because children that are
+     * started without it can crash.
+     *
+     * <p>Java reads this property at the first call of {@link System#getenv}, so nothing may read
+     * the environment before.
+     */
+    static void chooseLaunchMechanism(Properties system) {
+        if ("Linux".equals(system.getProperty("os.name"))) {
+            system.putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
+        }
     }
 
     private static int relaunch(String[] args) throws IOException, InterruptedException {

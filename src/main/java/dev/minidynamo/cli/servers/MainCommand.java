@@ -112,9 +112,6 @@ public final class MainCommand extends AbstractServerCommand {
         // Without this, Java calls a restarted container at its old address for 30 seconds.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        // Java otherwise starts processes through a helper program in its own folder. After an
-        // update of Java, that helper refuses to work for this process (JDK-8325621).
-        System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
     }
 
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */

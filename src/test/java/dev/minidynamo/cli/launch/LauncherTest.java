@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.launch;
 
+import java.util.Properties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -140,5 +141,20 @@ class LauncherTest {
         public static void main(String[] args) throws InterruptedException {
             TimeUnit.SECONDS.sleep(60);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Linux,,FORK", "Linux,POSIX_SPAWN,POSIX_SPAWN", "Mac OS X,,", "Windows 11,,"})
+    void processesAreForkedOnlyOnLinuxAndUnlessTheUserHasChosen(
+            String system, String given, String chosen) {
+        Properties properties = new Properties();
+        properties.setProperty("os.name", system);
+        if (given != null) {
+            properties.setProperty("jdk.lang.Process.launchMechanism", given);
+        }
+
+        Launcher.chooseLaunchMechanism(properties);
+
+        assertThat(properties.getProperty("jdk.lang.Process.launchMechanism")).isEqualTo(chosen);
     }
 }

@@ -62,8 +62,9 @@ class UpdatedJavaIT {
                         .formatted(ports.getFirst(), ports.getLast()));
         List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString()));
         command.addAll(ClusterPlan.JVM_FLAGS);
-        command.addAll(RealProcess.unpacked());
-        command.addAll(List.of("agent", "--node=n1"));
+        // The packed jar, because unpacking it reads the environment before the program runs.
+        command.addAll(List.of("-jar", RealProcess.jar().toString()));
+        command.addAll(List.of("agent", "--node=n1", "--start-cache=false"));
         ProcessBuilder builder = RealProcess.builder(command).directory(folder.toFile());
         builder.environment().put("JAVA25_HOME", otherJava);
         return builder.redirectErrorStream(true)
