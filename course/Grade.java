@@ -22,8 +22,7 @@ public class Grade {
     private static final String GRADER = "dev/minidynamo/teaching/course";
 
     /** A quick start, and a small heap that an endless loop fills soon. */
-    private static final List<String> JAVA_OPTIONS =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m");
+    private static final List<String> JAVA_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-Xmx512m");
 
     private static final Path COURSE =
             Path.of(System.getProperty("jdk.launcher.sourcefile", "course/Grade.java"))
