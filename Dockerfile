@@ -4,7 +4,7 @@
 # VERSION: the version of a release.
 # COMMIT: the commit of the sources, whose history is not copied into the build.
 
-FROM eclipse-temurin:25-jdk AS build
+FROM docker.io/library/eclipse-temurin:25-jdk AS build
 ARG MVNW_REPOURL
 WORKDIR /src
 
@@ -33,7 +33,7 @@ RUN mkdir /app /commands && cp -a /layers/*/. /app && install -m 0755 src/build/
 
 
 # The operating system of the Java image, without Java.
-FROM eclipse-temurin:25-jre AS system
+FROM docker.io/library/eclipse-temurin:25-jre AS system
 RUN rm -rf /opt/java /usr/share/doc /usr/share/fonts /usr/share/i18n /usr/share/locale /usr/share/man /var/cache/* /var/lib/apt/lists/*
 
 
