@@ -23,7 +23,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -350,21 +349,17 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     static final class OpenFile implements DiskFile {
 
-        /** On some file systems, changes within this time get the same timestamp. */
-        private static final long TIME_STEP_MILLIS = 2_000;
-
         private final Path path;
         private final FileChannel channel;
-        private final @Nullable Object key;
 
-        /** The last change of the folder after which the file was found in its place. */
-        private volatile @Nullable FileTime checkedFolderTime;
+        /** Null on Windows, where a file that is open cannot be replaced. */
+        private final @Nullable ReplacedFileCheck replacement;
 
         OpenFile(Path path, FileChannel channel) throws IOException {
             this.path = path;
             this.channel = channel;
             try {
-                this.key = isPosix(path) ? keyOf(path) : null;
+                this.replacement = isPosix(path) ? ReplacedFileCheck.of(path, channel) : null;
             } catch (IOException e) {
                 channel.close();
                 throw e;
@@ -408,31 +403,9 @@ public final class FileDisk implements Disk, AutoCloseable {
             } catch (IOException e) {
                 throw DiskFullDetector.translatedAtSync(e);
             }
-            // Except on Windows, a file that was deleted, or replaced by a copy, can still be
-            // written and synced, but no restart finds it.
-            if (isPosix(path) && !isInPlace()) {
+            if (replacement != null && !replacement.isInPlace()) {
                 throw new IOException(path + " was deleted or replaced while the node ran");
             }
-        }
-
-        /**
-         * Looks at the file only if its folder has changed. After a read of a file's attributes,
-         * Linux records the exact time of the next write, which slows down each sync.
-         */
-        private boolean isInPlace() throws IOException {
-            FileTime changed;
-            try {
-                changed = (FileTime) Files.getAttribute(path.resolveSibling("."), "unix:ctime");
-            } catch (NoSuchFileException deleted) {
-                return false;
-            }
-            if (changed.equals(checkedFolderTime)) {
-                return true;
-            }
-            boolean isSettled = changed.toMillis() < System.currentTimeMillis() - TIME_STEP_MILLIS;
-            boolean isInPlace = leadsTo(path, key);
-            checkedFolderTime = isInPlace && isSettled ? changed : null;
-            return isInPlace;
         }
 
         @Override
@@ -441,6 +414,9 @@ public final class FileDisk implements Disk, AutoCloseable {
                 channel.truncate(bytes);
             } catch (IOException e) {
                 throw DiskFullDetector.translated(e, path);
+            }
+            if (replacement != null && bytes == 0) {
+                replacement.onEmptied();
             }
         }
 

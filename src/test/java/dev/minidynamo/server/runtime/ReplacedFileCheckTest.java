@@ -1,0 +1,104 @@
+package dev.minidynamo.server.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+
+/** The check on a file system like FAT on macOS, which numbers a file by its first cluster. */
+class ReplacedFileCheckTest {
+
+    private static final class FatFile implements ReplacedFileCheck.Probe {
+
+        long size;
+        long sizeAtPath;
+        int firstCluster;
+        int looks;
+
+        /** In the future, so that the folder has only just changed however slowly the test runs. */
+        Instant folderChanged = Instant.now().plusSeconds(3_600);
+
+        void fill(int cluster) {
+            size = 100;
+            sizeAtPath = 100;
+            firstCluster = cluster;
+        }
+
+        @Override
+        public long size() {
+            return size;
+        }
+
+        @Override
+        public BasicFileAttributes atPath() {
+            looks++;
+            return (BasicFileAttributes)
+                    Proxy.newProxyInstance(
+                            getClass().getClassLoader(),
+                            new Class<?>[] {BasicFileAttributes.class},
+                            (_, method, _) ->
+                                    method.getName().equals("size")
+                                            ? (Object) sizeAtPath
+                                            : (Object) firstCluster);
+        }
+
+        @Override
+        public FileTime folderChanged() {
+            return FileTime.from(folderChanged);
+        }
+    }
+
+    private final FatFile file = new FatFile();
+
+    @Test
+    void aFileMayGetAnotherNumberWheneverItGetsItsFirstByte() throws IOException {
+        ReplacedFileCheck check = new ReplacedFileCheck(file);
+        assertThat(check.isInPlace()).isTrue();
+        file.fill(7);
+        assertThat(check.isInPlace()).isTrue();
+
+        check.onEmptied();
+        file.fill(8);
+        assertThat(check.isInPlace()).isTrue();
+
+        file.fill(9);
+        assertThat(check.isInPlace()).as("after a copy has replaced it").isFalse();
+    }
+
+    @Test
+    void aFileThatWasReplacedWhileItWasEmptyIsNoticed() throws IOException {
+        ReplacedFileCheck check = new ReplacedFileCheck(file);
+        file.size = 100;
+
+        assertThat(check.isInPlace()).isFalse();
+    }
+
+    @Test
+    void aReplacementIsNoticedEvenIfTheFolderKeepsItsCoarseTimestamp() throws IOException {
+        file.fill(7);
+        ReplacedFileCheck check = new ReplacedFileCheck(file);
+        assertThat(check.isInPlace()).isTrue();
+
+        file.fill(8);
+
+        assertThat(check.isInPlace()).isFalse();
+    }
+
+    @Test
+    void theFileIsNotLookedAtWhileItsFolderStaysUnchanged() throws IOException {
+        file.fill(7);
+        file.folderChanged = Instant.now().minusSeconds(60);
+        ReplacedFileCheck check = new ReplacedFileCheck(file);
+        assertThat(check.isInPlace()).isTrue();
+        int looks = file.looks;
+
+        assertThat(check.isInPlace()).isTrue();
+
+        assertThat(file.looks).isEqualTo(looks);
+    }
+}
