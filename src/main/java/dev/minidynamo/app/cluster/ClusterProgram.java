@@ -61,7 +61,9 @@ public final class ClusterProgram extends ServerProgram<Startup> {
     protected void started(Startup startup, ApplicationContext context) {
         NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
         nodes.awaitUp();
-        announce(nodes, grow(nodes, context), context);
+        ClusterConfig cluster = grow(nodes, context);
+        context.getBean(ClusterPoller.class).awaitReports();
+        announce(nodes, cluster, context);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.minidynamo.api.RingReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.process.NodeProcessView;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -26,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +48,12 @@ public final class ClusterPoller {
 
     /** Shorter than the interval, so that a silent node does not make the page miss a second. */
     private static final Duration TIMEOUT = Duration.ofMillis(900);
+
+    /** The first report of a node takes seconds on a busy machine, because it loads classes. */
+    private static final Duration FIRST_REPORT_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Keeps a node that refuses connections from being asked without a break. */
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
     private final Ring ring;
     private final NodeClient http;
@@ -87,6 +95,24 @@ public final class ClusterPoller {
         if (pollRequested.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().start(this::look);
         }
+    }
+
+    /**
+     * Waits until a snapshot has a report of each node whose process is up, so that the dashboard
+     * passes requests on to these nodes. Does not wait for a node that has ended or is paused.
+     */
+    public void awaitReports() {
+        long deadline = System.nanoTime() + FIRST_REPORT_TIMEOUT.toNanos();
+        while (lacksReports() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            look();
+        }
+    }
+
+    private boolean lacksReports() {
+        return supervisor.views().stream()
+                .anyMatch(node ->
+                        node.state() == ProcessState.UP && !snapshot.runs(node.id().value()));
     }
 
     /** Includes a key in the next requests for copies. */
