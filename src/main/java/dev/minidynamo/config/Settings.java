@@ -130,6 +130,9 @@ public record Settings(
         // The binder treats an empty text as not set, so it cannot serve as a default value.
         id = Objects.requireNonNullElse(id, "");
         node = Objects.requireNonNullElse(node, "");
+        config = HomePath.expand(config);
+        dataDir = dataDir == null ? null : HomePath.expand(dataDir);
+        kvwal = kvwal == null ? null : HomePath.expand(kvwal);
         join = words(join);
         published = words(published);
         zone = Objects.requireNonNullElse(zone, "");

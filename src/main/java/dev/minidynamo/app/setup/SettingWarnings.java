@@ -1,5 +1,6 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.config.HomePath;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 
@@ -47,6 +48,8 @@ final class SettingWarnings {
     /** Returns a warning for each setting that has no effect, or another one than it suggests. */
     static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
+        HomePath.warning(Stream.of(settings.dataDir(), settings.config(), settings.kvwal()))
+                .ifPresent(warnings::add);
         if (settings.kvwal() != null) {
             warnings.add(kvwalWarning(settings));
         }

@@ -6,6 +6,7 @@ import dev.minidynamo.client.KeyClient;
 import dev.minidynamo.client.KeyWatch;
 import dev.minidynamo.client.ServerAnswer;
 import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.HomePath;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * A command that sends requests to running servers. Subclasses pass each result both as text, to
@@ -190,6 +192,13 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     final void warn(String text) {
         warnings.add(text);
         printError(text);
+    }
+
+    /** Returns a path that the user has given, with the home folder for a leading tilde. */
+    final String resolveHome(String path) {
+        String expanded = HomePath.expand(path);
+        HomePath.warning(Stream.of(expanded)).ifPresent(this::warn);
+        return expanded;
     }
 
     /** Prints a warning as a part of the text, or keeps it for the JSON. */

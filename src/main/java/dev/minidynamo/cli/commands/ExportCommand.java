@@ -76,6 +76,8 @@ public final class ExportCommand extends AbstractClientCommand {
     @Override
     int run() {
         checkOptions();
+        file = resolveHome(file);
+        folders = folders.stream().map(folder -> Path.of(resolveHome(folder.toString()))).toList();
         boolean toFile = !file.equals("-");
         boolean showsProgress =
                 toFile ? ProgressLine.isErrorTerminal() : ProgressLine.fitsBesideOutput();

@@ -89,6 +89,7 @@ public final class ImportCommand extends AbstractClientCommand {
         if (only.contains("")) { // probably a variable that is not set
             throw new CommandException("--only is empty; to import all keys, leave it out.");
         }
+        file = resolveHome(file);
         ImportOptions options = flags.toOptions();
         try (RereadableInput input =
                         new RereadableInput(file, System.in, options.choosesKeys() && !dryRun);

@@ -1,0 +1,115 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A script starts the packed jar, with paths whose tilde no shell has replaced. */
+class StartFromTheJarIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    @TempDir Path folder;
+    @TempDir Path home;
+
+    private int port;
+
+    @BeforeEach
+    void writeTheFileOfOneNode() throws IOException {
+        List<Integer> ports = RealFolder.freePorts(2);
+        port = ports.getFirst();
+        Files.writeString(
+                home.resolve("one.json"),
+                """
+                {"nodes": [{"id": "n1", "addr": "127.0.0.1:%s"}],
+                 "vnodes": 8, "n": 1, "r": 1, "w": 1}
+                """
+                        .formatted(ports.getLast()));
+    }
+
+    @Test
+    void theDashboardTakesAWriteOnceTheClusterIsUpAndATildeMeansTheHomeFolder() throws Exception {
+        Path log = folder.resolve("log");
+        Process cluster =
+                jar(
+                                "--config=~/one.json",
+                                "--data-dir=~/dynamo",
+                                "--logging.file.name=~/dynamo.log",
+                                "--listen=127.0.0.1:" + port,
+                                "--start-cache=false")
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() ->
+                            Files.readString(log).contains("\" is up: ") || !cluster.isAlive());
+            assertThat(put("first")).as(Files.readString(log)).isEqualTo(204);
+        } finally {
+            cluster.destroy();
+            cluster.waitFor();
+        }
+        assertThat(home.resolve("dynamo/n1/ring")).exists();
+        assertThat(home.resolve("dynamo.log")).exists();
+
+        RealProcess.run(jar("export", "--data-dir=~/dynamo", "~/keys.jsonl"), TIMEOUT);
+        assertThat(home.resolve("keys.jsonl")).content().contains("first");
+        assertThat(RealProcess.run(jar("import", "--dry-run", "~/keys.jsonl"), TIMEOUT))
+                .contains("first");
+        assertThat(folder.resolve("~")).doesNotExist();
+    }
+
+    @Test
+    void aFolderThatIsNamedTildeKeepsItsMeaning() throws Exception {
+        Path tilde = Files.createDirectory(folder.resolve("~"));
+        Path log = folder.resolve("log");
+        Process node =
+                jar("--id=n1", "--config=" + home.resolve("one.json"), "--data-dir=~/dynamo")
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            await().atMost(TIMEOUT).until(() -> Files.exists(tilde.resolve("dynamo/lock")));
+            await().atMost(TIMEOUT).until(() -> Files.readString(log).contains("mv ./~ moved"));
+        } finally {
+            node.destroyForcibly().waitFor();
+        }
+        assertThat(home.resolve("dynamo")).doesNotExist();
+    }
+
+    private ProcessBuilder jar(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(RealProcess.java(), "-Duser.home=" + home));
+        command.addAll(ClusterPlan.QUICK_START);
+        command.addAll(List.of("-jar", RealProcess.jar().toString()));
+        command.addAll(List.of(arguments));
+        return RealProcess.builder(command).directory(folder.toFile());
+    }
+
+    private int put(String key) throws IOException {
+        // The first requests of a node can take longer than the default on a busy machine.
+        URI url = URI.create("http://127.0.0.1:" + port + "/kv/" + key + "?timeout=9000");
+        HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection();
+        request.setRequestMethod("PUT");
+        request.setDoOutput(true);
+        request.getOutputStream().write("value".getBytes(StandardCharsets.UTF_8));
+        return request.getResponseCode();
+    }
+}
