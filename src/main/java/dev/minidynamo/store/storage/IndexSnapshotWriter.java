@@ -55,7 +55,6 @@ final class IndexSnapshotWriter {
     private int blocks;
     private long bytes;
     private long writtenEntries;
-    private long writtenHiddenEntries;
     private long startedNanos;
 
     private LogPosition lastMark;
@@ -144,7 +143,7 @@ final class IndexSnapshotWriter {
         blocks = 0;
         bytes = 0;
         writtenEntries = 0;
-        writtenHiddenEntries = 0;
+
         startedNanos = environment.clock().monotonicNanos();
         write(IndexSnapshotFormat.head(mark), this::writeNextBlock);
     }
@@ -212,7 +211,6 @@ final class IndexSnapshotWriter {
         for (int i = first; i < leaf; i++) {
             index.bucket(i).write(i, out);
             writtenEntries += index.bucket(i).size();
-            writtenHiddenEntries += index.bucket(i).hiddenEntries();
         }
         write(out.array(), this::writeNextBlock);
     }
@@ -233,8 +231,7 @@ final class IndexSnapshotWriter {
         lastAtMillis = environment.clock().wallMillis();
         lastMillis = (environment.clock().monotonicNanos() - startedNanos) / Clock.NANOS_PER_MILLI;
         lastError = "";
-        long keys = writtenEntries - writtenHiddenEntries;
-        end("Wrote a snapshot of " + keys + " keys, " + bytes + " bytes.");
+        end("Wrote a snapshot of " + bytes + " bytes.");
     }
 
     private void abandon(IOException failure) {

@@ -258,7 +258,7 @@ class StoreDamageTest {
 
         fixture.disk.setCapacityBytes(Long.MAX_VALUE);
         fixture.loop.runFor(3000);
-        assertThat(fixture.snapshot()).startsWith("Wrote a snapshot");
+        assertThat(fixture.snapshot()).matches("Wrote a snapshot of \\d+ bytes\\.");
     }
 
     @Test

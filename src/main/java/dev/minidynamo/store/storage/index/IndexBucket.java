@@ -199,14 +199,6 @@ public final class IndexBucket {
         return count;
     }
 
-    public int hiddenEntries() {
-        int hidden = 0;
-        for (int i = 0; i < count; i++) {
-            hidden += new Slot(this, i).hidden() ? 1 : 0;
-        }
-        return hidden;
-    }
-
     /** Moves the entry at {@code from}, and all entries after it, to {@code to}. */
     private void moveRows(int from, int to) {
         System.arraycopy(tokens, from, tokens, to, count - from);
