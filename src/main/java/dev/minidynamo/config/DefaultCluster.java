@@ -1,7 +1,10 @@
 package dev.minidynamo.config;
 
+import dev.minidynamo.store.model.NodeId;
+
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,6 +50,13 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
             throw CommandException.invalidValue(
                     flag, String.valueOf(value), "a whole number from " + min + " to " + max);
         }
+    }
+
+    /** Whether these are the names of a default cluster: n1, n2 and so on, in any order. */
+    public static boolean hasItsNames(List<NodeId> nodes) {
+        return nodes.size() <= MAX_SIZE
+                && IntStream.rangeClosed(1, nodes.size())
+                        .allMatch(i -> nodes.contains(new NodeId("n" + i)));
     }
 
     static HostPort dashboard(@Nullable Integer firstPort) {

@@ -107,21 +107,30 @@ public final class NodesFile {
 
     /**
      * Returns the cluster in the file. If there is no {@code nodes.json}, or it describes the
-     * default cluster (see {@link #isDefault}), returns a default cluster. The default cluster has
-     * {@code size} nodes, unless a flag sets the number. Adds the fields of the cluster to the
-     * Spring environment.
+     * default cluster (see {@link #isDefault}), returns a default cluster with as many nodes as
+     * {@code --nodes} says. Adds the fields of the cluster to the Spring environment.
      */
-    public static ClusterConfig read(
-            Settings settings, int size, ConfigurableEnvironment environment) {
-        Integer requestedSize = settings.clusterSize();
+    public static ClusterConfig read(Settings settings, ConfigurableEnvironment environment) {
         if (isDefault(settings.config())) {
-            DefaultCluster cluster =
-                    new DefaultCluster(
-                            requestedSize == null ? size : requestedSize, settings.firstPort());
-            return parse(NAME, cluster.json().getBytes(StandardCharsets.UTF_8), environment);
+            int size = Objects.requireNonNullElse(settings.clusterSize(), DefaultCluster.SIZE);
+            return readDefault(size, settings, environment);
         }
         ClusterConfig cluster = read(settings.config(), environment);
-        int nodes = cluster.nodes().size();
+        requireFittingFlags(settings, cluster);
+        return cluster;
+    }
+
+    /** Returns a default cluster, and adds its fields to the Spring environment. */
+    public static ClusterConfig readDefault(
+            int size, Settings settings, ConfigurableEnvironment environment) {
+        String json = new DefaultCluster(size, settings.firstPort()).json();
+        return parse(NAME, json.getBytes(StandardCharsets.UTF_8), environment);
+    }
+
+    /** Fails if {@code --nodes} or {@code --port} contradicts a file that the user has written. */
+    public static void requireFittingFlags(Settings settings, ClusterConfig file) {
+        Integer requestedSize = settings.clusterSize();
+        int nodes = file.nodes().size();
         if (requestedSize != null && requestedSize != nodes) {
             throw new CommandException(
                     "--nodes=%d conflicts with %s, where the number of nodes is %d; edit that file, or start in a folder without one."
@@ -132,7 +141,6 @@ public final class NodesFile {
                     "--port conflicts with %s, which sets the ports of the nodes; edit that file, and set the port of the dashboard with --listen."
                             .formatted(settings.config()));
         }
-        return cluster;
     }
 
     /** Returns the cluster in the file and adds its fields to the Spring environment. */

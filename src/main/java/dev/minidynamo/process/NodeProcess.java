@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -62,17 +63,23 @@ public final class NodeProcess implements NodeProcessControl {
     private static final Pattern ERROR_LINE =
             Pattern.compile("(?:mini-dynamo:|\\S+ ERROR|Error:|Terminating due to) (.+)");
 
-    /** The objects that a process needs; {@code log} receives each line of its output. */
+    /**
+     * The objects that a process needs.
+     *
+     * @param restartPlan returns the arguments for each start after the first
+     * @param log receives each line of the output
+     */
     record Dependencies(
             NodeStarter starter,
+            UnaryOperator<NodeLaunchSpec> restartPlan,
             Predicate<String> answers,
             Duration longestPause,
             BiConsumer<NodeId, String> log,
             Consumer<NodeProcessEvent> events) {}
 
-    private final NodeLaunchSpec launchSpec;
     private final Dependencies dependencies;
 
+    private NodeLaunchSpec launchSpec;
     private volatile NodeProcessView view;
     private @Nullable RunningNode process;
 
@@ -269,6 +276,9 @@ public final class NodeProcess implements NodeProcessControl {
     }
 
     private void spawn() {
+        if (exitStatus != null) {
+            launchSpec = dependencies.restartPlan().apply(launchSpec);
+        }
         startedMillis = System.currentTimeMillis();
         answered = false;
         lastError = "";

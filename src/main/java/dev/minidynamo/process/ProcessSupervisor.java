@@ -3,6 +3,7 @@ package dev.minidynamo.process;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * All nodes that this process observes and controls: its own child processes, or those of remote
@@ -41,26 +43,30 @@ public final class ProcessSupervisor implements AutoCloseable {
     private final List<Consumer<NodeProcessEvent>> listeners = new ArrayList<>();
     private final NodeClient http;
     private final NodeProcess.@Nullable Dependencies processDependencies;
-    private final @Nullable NewNodePlanner planner;
+    private final @Nullable NodePlanner planner;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
     private final List<Consumer<NodeProcessView>> beforeEnd = new CopyOnWriteArrayList<>();
-    private List<NodeId> members;
+
+    /** The newest ring that the nodes are known to have. */
+    private Membership ring;
+
     private volatile boolean supervising;
 
     private ProcessSupervisor(
-            ClusterConfig cluster,
+            Membership ring,
             NodeClient http,
             @Nullable NodeStarter starter,
             BiConsumer<NodeId, String> log,
-            @Nullable NewNodePlanner planner) {
+            @Nullable NodePlanner planner) {
         this.http = http;
-        this.members = cluster.ids();
+        this.ring = ring;
         this.planner = planner;
         this.processDependencies =
                 starter == null
                         ? null
                         : new NodeProcess.Dependencies(
                                 starter,
+                                planner == null ? UnaryOperator.identity() : planner::planRestart,
                                 http::isHealthy,
                                 NodeProcess.MAX_PAUSE,
                                 log,
@@ -70,24 +76,26 @@ public final class ProcessSupervisor implements AutoCloseable {
     /**
      * Creates a supervisor of child processes. {@code log} receives each line of their output.
      * Without a planner, no nodes can be added later.
+     *
+     * @param ring the ring with which the nodes start, which lacks the nodes that have yet to join
      */
     public static ProcessSupervisor ofProcesses(
-            ClusterConfig cluster,
+            Membership ring,
             List<NodeLaunchSpec> launchSpecs,
             NodeStarter starter,
             NodeClient http,
             BiConsumer<NodeId, String> log,
-            @Nullable NewNodePlanner planner) {
-        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, starter, log, planner);
+            @Nullable NodePlanner planner) {
+        ProcessSupervisor supervisor = new ProcessSupervisor(ring, http, starter, log, planner);
         launchSpecs.forEach(launchSpec -> supervisor.nodes.add(supervisor.newProcess(launchSpec)));
         return supervisor;
     }
 
     /** Creates a supervisor of nodes that are controlled by the agents in nodes.json. */
     public static ProcessSupervisor ofAgents(ClusterConfig cluster, NodeClient http) {
-        ProcessSupervisor supervisor =
-                new ProcessSupervisor(cluster, http, null, (_, _) -> {}, null);
-        supervisor.updateMembers(cluster);
+        Membership ring = Membership.of(cluster);
+        ProcessSupervisor supervisor = new ProcessSupervisor(ring, http, null, (_, _) -> {}, null);
+        supervisor.updateMembers(ring);
         return supervisor;
     }
 
@@ -169,7 +177,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         return planner().nextName(cluster);
     }
 
-    private NewNodePlanner planner() {
+    private NodePlanner planner() {
         if (planner == null) {
             throw new ControlException(
                     "This dashboard cannot start nodes, because agents on other machines run them."
@@ -183,25 +191,32 @@ public final class ProcessSupervisor implements AutoCloseable {
         if (find(id).isPresent()) {
             throw new ControlException("The node " + id + " already exists.");
         }
-        NodeProcessControl node = newProcess(planner().plan(cluster, id));
+        NodeProcessControl node = newProcess(planner().planJoin(cluster, id));
         nodes.add(node);
         node.start();
         startSupervising(node);
         return node;
     }
 
-    /** Adds nodes that have joined the ring, and removes nodes that have left it. */
-    public synchronized void updateMembers(ClusterConfig cluster) {
-        for (ClusterConfig.Member member : cluster.nodes()) {
+    /**
+     * Adds the nodes that have joined the ring, and removes those that have left it. A node has
+     * left if it was in one ring, and a later ring lacks it. An earlier ring is ignored: a former
+     * member that is about to join again reports the ring that it had when it was removed.
+     */
+    public synchronized void updateMembers(Membership next) {
+        if (next.changes() < ring.changes()) {
+            return;
+        }
+        for (ClusterConfig.Member member : next.config().nodes()) {
             if (find(member.id()).isEmpty()) {
                 NodeProcessControl node = new RemoteNodeControl(member, http, this::publish);
                 nodes.add(node);
                 startSupervising(node);
             }
         }
-        List<NodeId> left = new ArrayList<>(members);
-        members = cluster.ids();
-        left.removeAll(members);
+        List<NodeId> left = new ArrayList<>(ring.config().ids());
+        left.removeAll(next.config().ids());
+        ring = next;
         left.forEach(id -> find(id).ifPresent(this::remove));
     }
 

@@ -55,6 +55,7 @@ class NodeProcessTest {
             OsProcessOperations system, Predicate<String> answers, Duration longestPause) {
         return new NodeProcess.Dependencies(
                 new ChildProcessStarter(system, command -> command),
+                previous -> previous,
                 answers,
                 longestPause,
                 (id, line) -> lines.add(line),

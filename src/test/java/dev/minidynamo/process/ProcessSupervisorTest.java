@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -25,16 +26,21 @@ class ProcessSupervisorTest {
     private static final NodeClient HTTP = new NodeClient(null, null, null);
 
     /** Plans processes that never answer. */
-    private static final NewNodePlanner PLANNER =
-            new NewNodePlanner() {
+    private static final NodePlanner PLANNER =
+            new NodePlanner() {
                 @Override
                 public NodeId nextName(ClusterConfig members) {
                     return new NodeId("n" + (members.nodes().size() + 1));
                 }
 
                 @Override
-                public NodeLaunchSpec plan(ClusterConfig members, NodeId id) {
+                public NodeLaunchSpec planJoin(ClusterConfig members, NodeId id) {
                     return sleeping(id);
+                }
+
+                @Override
+                public NodeLaunchSpec planRestart(NodeLaunchSpec previous) {
+                    return previous;
                 }
             };
 
@@ -50,6 +56,10 @@ class ProcessSupervisorTest {
         return new ClusterConfig("demo", members, 1, 1, 1, 1);
     }
 
+    private static Membership ring(long epoch, String... ids) {
+        return new Membership(epoch, cluster(ids), null, true);
+    }
+
     private static List<String> names(ProcessSupervisor supervisor) {
         return supervisor.views().stream().map(view -> view.id().value()).toList();
     }
@@ -62,9 +72,9 @@ class ProcessSupervisorTest {
     @Test
     void joinedNodesAreAddedAndLeftNodesAreRemoved() {
         try (ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster("n1", "n2"), HTTP)) {
-            supervisor.updateMembers(cluster("n1", "n2", "n3"));
+            supervisor.updateMembers(ring(0, "n1", "n2", "n3"));
             assertThat(names(supervisor)).containsExactly("n1", "n2", "n3");
-            supervisor.updateMembers(cluster("n2", "n3"));
+            supervisor.updateMembers(ring(0, "n2", "n3"));
             assertThat(names(supervisor)).containsExactly("n2", "n3");
         }
     }
@@ -74,7 +84,7 @@ class ProcessSupervisorTest {
         List<NodeLaunchSpec> plans = List.of(sleeping(new NodeId("n1")));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(
-                        cluster("n1"),
+                        ring(0, "n1"),
                         plans,
                         new ChildProcessStarter(command -> command),
                         HTTP,
@@ -84,14 +94,33 @@ class ProcessSupervisorTest {
             NodeProcessControl n2 =
                     supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
-            supervisor.updateMembers(cluster("n1"));
+            supervisor.updateMembers(ring(0, "n1"));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
 
-            supervisor.updateMembers(cluster("n1", "n2"));
-            supervisor.updateMembers(cluster("n1"));
+            supervisor.updateMembers(ring(0, "n1", "n2"));
+            supervisor.updateMembers(ring(0, "n1"));
             assertThat(names(supervisor)).containsExactly("n1");
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> n2.view().state() == ProcessState.STOPPED);
+        }
+    }
+
+    @Test
+    void aNodeThatTheFileAddsIsKeptWhateverOlderRingsAreReported() {
+        List<NodeLaunchSpec> plans =
+                List.of(sleeping(new NodeId("n1")), sleeping(new NodeId("n2")));
+        try (ProcessSupervisor supervisor =
+                ProcessSupervisor.ofProcesses(
+                        ring(2, "n1"),
+                        plans,
+                        new ChildProcessStarter(command -> command),
+                        HTTP,
+                        (node, line) -> {},
+                        PLANNER)) {
+            supervisor.updateMembers(ring(1, "n1", "n2")); // from the old folder of n2
+            supervisor.updateMembers(ring(2, "n1"));
+
+            assertThat(names(supervisor)).containsExactly("n1", "n2");
         }
     }
 
@@ -102,7 +131,7 @@ class ProcessSupervisorTest {
                 List.of(new NodeLaunchSpec(new NodeId("n1"), "127.0.0.1:1", crash));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(
-                        cluster("n1"),
+                        ring(0, "n1"),
                         plans,
                         new ChildProcessStarter(command -> command),
                         HTTP,

@@ -25,6 +25,7 @@ import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -218,13 +219,13 @@ class RemoteControlTest {
                 List.of(new NodeLaunchSpec(N2, "127.0.0.1:1", List.of("sleep", "60")));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(
-                        cluster(),
+                        Membership.of(cluster()),
                         n2,
                         new ChildProcessStarter(command -> command),
                         HTTP,
                         (node, line) -> {},
                         null)) {
-            supervisor.updateMembers(cluster());
+            supervisor.updateMembers(Membership.of(cluster()));
             supervisor.start();
 
             assertThat(control(supervisor).clearLinkFaults())

@@ -3,11 +3,11 @@ package dev.minidynamo.app.agent;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.app.setup.ListenAddressResolver;
+import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.app.setup.NodeProcessLauncher;
 import dev.minidynamo.app.setup.PortCheck;
 import dev.minidynamo.app.setup.PortRequirements;
 import dev.minidynamo.app.setup.ServerProgram;
-import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.HostPort;
@@ -15,8 +15,10 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.dashboard.gate.ControlAccessFilter;
 import dev.minidynamo.dashboard.gate.DashboardServerConfiguration;
+import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
@@ -89,17 +91,28 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
         settings.requireFree(listen, "the agent of " + node.id());
         ListenAddressResolver.set(context, listen, tls);
         PortCheck.addTo(context, PortRequirements.of(tls, /* calledByCluster= */ true));
-        NodeProcessLauncher launcher =
-                new NodeProcessLauncher(flags, settings, membership.cluster());
-        launcher.add(
-                launcher.plan(
-                        node,
-                        settings.listenOr(node.address()),
-                        settings.dataOf(node.id()),
-                        joins ? List.of("--join=" + String.join(",", settings.join())) : List.of(),
-                        Boolean.TRUE.equals(settings.faultInjection())));
-        NodeClient http = nodeClient(settings, tls);
-        return new Startup(launcher, launcher.start(http, null, context.getBeanFactory()));
+        NodeProcessLauncher launcher = new NodeProcessLauncher(settings, membership.cluster());
+        HostPort ofNode = settings.listenOr(node.address());
+        settings.requireFree(ofNode, "node " + node.id());
+        NodeLaunchSpec launchSpec =
+                new NodeArguments(flags, settings)
+                        .launchSpec(
+                                node.id(),
+                                node.address(),
+                                ofNode,
+                                settings.dataOf(node.id()),
+                                joins
+                                        ? List.of("--join=" + String.join(",", settings.join()))
+                                        : List.of(),
+                                Boolean.TRUE.equals(settings.faultInjection()));
+        return new Startup(
+                launcher,
+                launcher.start(
+                        List.of(launchSpec),
+                        Membership.of(membership.cluster()),
+                        nodeClient(settings, tls),
+                        /* planner= */ null,
+                        context.getBeanFactory()));
     }
 
     @Override

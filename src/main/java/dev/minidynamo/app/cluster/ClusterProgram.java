@@ -4,6 +4,7 @@ import dev.minidynamo.app.console.DashboardApplication;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.members.EmptyClusterVariable;
 import dev.minidynamo.app.setup.BrowserServer;
+import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.app.setup.NodeProcessLauncher;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
@@ -15,13 +16,23 @@ import dev.minidynamo.config.Settings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.process.ControlException;
+import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
 /** A whole cluster on this machine: one process per node, and the dashboard in this process. */
 public final class ClusterProgram extends ServerProgram<Startup> {
+
+    /** What {@link #prepare} has decided, for {@link #started}. */
+    private record Start(
+            LocalCluster local, StartFacts facts, StartPlan plan, NodeProcessLauncher nodes) {}
 
     public ClusterProgram(CommandLineFlags flags) {
         super(flags, DashboardApplication.class);
@@ -43,49 +54,61 @@ public final class ClusterProgram extends ServerProgram<Startup> {
                 EmptyClusterVariable.keepOldName(
                         context.getEnvironment(),
                         name -> LocalCluster.folders(settings).hasDataOf(name));
-        ClusterConfig file = LocalCluster.read(settings, context.getEnvironment());
-        ClusterConfig members = LocalCluster.lastMembers(settings, file);
-        NodeProcessLauncher nodes =
-                new NodeProcessLauncher(
-                        oldName ? flags.with(EmptyClusterVariable.FLAG) : flags, settings, members);
+        LocalCluster local =
+                new LocalCluster(
+                        new NodeArguments(
+                                oldName ? flags.with(EmptyClusterVariable.FLAG) : flags, settings),
+                        settings,
+                        context.getEnvironment());
+        StartFacts facts = local.readFacts();
+        if (!facts.isDefault()) {
+            NodesFile.requireFittingFlags(settings, Objects.requireNonNull(facts.file()));
+        }
+        StartPlan plan = local.decide(facts);
+        if (!plan.refusal().isEmpty()) {
+            throw new CommandException(plan.refusal());
+        }
+        NodeProcessLauncher nodes = new NodeProcessLauncher(settings, plan.cluster());
         NodeClient http =
                 nodeClient(settings, BrowserServer.listen(settings, "the dashboard", context));
-        LocalCluster local = new LocalCluster(nodes, settings, file);
-        local.planAll(members);
-        LocalCluster.folders(settings).update(members);
-        context.getBeanFactory().registerSingleton("nodeProcessLauncher", nodes);
-        return new Startup(members, http, nodes.start(http, local, context.getBeanFactory()));
+        List<NodeLaunchSpec> launchSpecs = local.planAll(facts, plan);
+        LocalCluster.folders(settings).update(plan.cluster());
+        context.getBeanFactory()
+                .registerSingleton("clusterStart", new Start(local, facts, plan, nodes));
+        Membership ring = Objects.requireNonNullElse(facts.saved(), Membership.of(plan.cluster()));
+        return new Startup(
+                plan.cluster(),
+                http,
+                nodes.start(launchSpecs, ring, http, local, context.getBeanFactory()));
     }
 
     @Override
     protected void started(Startup startup, ApplicationContext context) {
-        NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
-        nodes.awaitUp();
-        ClusterConfig cluster = grow(nodes, context);
-        context.getBean(ClusterPoller.class).awaitReports();
-        announce(nodes, cluster, context);
-    }
-
-    /**
-     * Lets nodes join if {@code --nodes} asks for more than have started, and returns the cluster.
-     * This is needed once users have added or removed members, because a file no longer adds any.
-     */
-    private static ClusterConfig grow(NodeProcessLauncher nodes, ApplicationContext context) {
-        ClusterConfig started = context.getBean(ClusterConfig.class);
-        Integer size = context.getBean(Settings.class).clusterSize();
-        if (size == null || size <= started.nodes().size()) {
-            return started;
+        Start start = context.getBean(Start.class);
+        start.nodes.awaitUp();
+        ClusterPoller poller = context.getBean(ClusterPoller.class);
+        poller.awaitReports();
+        ClusterConfig cluster = start.plan.cluster();
+        List<String> notes = new ArrayList<>(StartNotes.lines(start.facts, start.plan));
+        if (!start.plan.newcomers().isEmpty()) {
+            try {
+                context.getBean(ControlService.class).addOnceUp(start.plan.newcomers());
+                notes.addAll(
+                        StartNotes.linesAboutNextStart(
+                                start.local.decide(start.local.readFacts())));
+            } catch (ControlException | CommandException refused) {
+                notes = List.of("Warning: " + refused.getMessage());
+            }
+            cluster = poller.snapshot().config();
         }
-        try {
-            context.getBean(ControlService.class).growOnceUp(size);
-        } catch (ControlException refused) {
-            nodes.print("Warning: " + refused.getMessage());
-        }
-        return context.getBean(ClusterPoller.class).snapshot().config();
+        announce(start.nodes, cluster, notes, context);
     }
 
     private static void announce(
-            NodeProcessLauncher nodes, ClusterConfig cluster, ApplicationContext context) {
+            NodeProcessLauncher nodes,
+            ClusterConfig cluster,
+            List<String> notes,
+            ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
         String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
         int size = cluster.nodes().size();
@@ -101,6 +124,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
         for (ClusterConfig.Member node : cluster.nodes()) {
             nodes.print("  " + node.id() + "  " + settings.url(node.address()));
         }
+        notes.forEach(nodes::print);
         nodes.print("Dashboard: " + BrowserServer.url(context));
         String firstUrl = settings.url(cluster.nodes().getFirst().address());
         boolean isDefaultOfCommands = firstUrl.matches("http://(localhost|127\\.0\\.0\\.1):9001");

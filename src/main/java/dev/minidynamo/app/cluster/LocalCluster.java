@@ -1,23 +1,24 @@
 package dev.minidynamo.app.cluster;
 
 import dev.minidynamo.app.members.NodeDataFolders;
-import dev.minidynamo.app.setup.NodeProcessLauncher;
+import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.process.ControlException;
-import dev.minidynamo.process.NewNodePlanner;
 import dev.minidynamo.process.NodeLaunchSpec;
+import dev.minidynamo.process.NodePlanner;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
-import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,93 +29,116 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which nodes run on this machine, and with which addresses and flags. After a restart, the
- * cluster has the same nodes as before. Users can add nodes on the dashboard.
+ * The processes of a cluster on this machine. This class gathers the {@link StartFacts}, and turns
+ * the {@link StartPlan} into the arguments of each node. It does so again whenever a node starts,
+ * because the user may have changed the file or the members in the meantime.
  */
-final class LocalCluster implements NewNodePlanner {
+final class LocalCluster implements NodePlanner {
 
     /** The time in which the process of a node ends after the node has left the ring. */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
-    private final NodeProcessLauncher launcher;
+    private final NodeArguments arguments;
     private final Settings settings;
-    private final ClusterConfig configuredCluster;
+    private final ConfigurableEnvironment environment;
     private final NodeDataFolders folders;
 
-    LocalCluster(NodeProcessLauncher launcher, Settings settings, ClusterConfig configuredCluster) {
-        this.launcher = launcher;
+    /** See {@link StartFacts#requestedSize}. */
+    private @Nullable Integer requestedSize;
+
+    LocalCluster(NodeArguments arguments, Settings settings, ConfigurableEnvironment environment) {
+        this.arguments = arguments;
         this.settings = settings;
-        this.configuredCluster = configuredCluster;
+        this.environment = environment;
         this.folders = folders(settings);
+        this.requestedSize = settings.clusterSize();
     }
 
     static NodeDataFolders folders(Settings settings) {
         return new NodeDataFolders(Path.of(Objects.requireNonNullElse(settings.dataDir(), "data")));
     }
 
-    /**
-     * Returns the cluster in nodes.json, or a default cluster if the file is missing. Changes of
-     * the members that users have made are not included; see {@link #lastMembers}. The default
-     * cluster has as many nodes as the flag {@code --nodes} says. Without the flag, it has as many
-     * as at the last start, or three if this is the first start or if users have changed the
-     * members.
-     */
-    static ClusterConfig read(Settings settings, ConfigurableEnvironment environment) {
-        Membership last = folders(settings).newestRing(DefaultCluster.NAME);
-        return NodesFile.read(
-                settings,
-                last != null && last.ofFiles() ? last.config().nodes().size() : DefaultCluster.SIZE,
-                environment);
+    /** Reads the file and the data folders. Fails if the file is invalid. */
+    synchronized StartFacts readFacts() {
+        boolean isDefault = NodesFile.isDefault(settings.config());
+        ClusterConfig file =
+                isDefault ? shippedFile() : NodesFile.read(settings.config(), environment);
+        String name = file == null ? environment.getProperty("dynamo.cluster", "") : file.cluster();
+        return new StartFacts(
+                settings.config(),
+                file,
+                isDefault ? size -> NodesFile.readDefault(size, settings, environment) : null,
+                requestedSize,
+                folders.newestRing(name.isBlank() ? DefaultCluster.NAME : name),
+                folders.root(),
+                folders.nodes());
     }
 
-    /**
-     * Returns the cluster with the members that it had when it last ran: the nodes in nodes.json,
-     * unless users have added or removed members.
-     */
-    static ClusterConfig lastMembers(Settings settings, ClusterConfig file) {
-        Membership last = folders(settings).newestRing(file.cluster());
-        if (last == null) {
-            return file;
-        }
-        int nodes = last.config().nodes().size();
-        Integer requestedSize = settings.clusterSize();
-        // A larger default cluster must not list a member that runs elsewhere, and so start it
-        // here.
-        boolean mayGrow =
-                last.ofFiles()
-                        || (NodesFile.isDefault(settings.config())
-                                && folders(settings).hasAllThatAreListed(last, file));
-        if (requestedSize != null && (mayGrow ? requestedSize < nodes : requestedSize != nodes)) {
-            throw new CommandException(
-                    "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
-                            .formatted(folders(settings).root().toAbsolutePath(), nodes));
-        }
-        folders(settings).requireNoDataLeftOut(last, file);
-        return last.ofFiles() ? file : folders(settings).members(last, file);
-    }
-
-    /**
-     * Plans the processes of the members that run on this machine: those in nodes.json, and others
-     * that have a data folder here. All other members are started elsewhere.
-     */
-    void planAll(ClusterConfig members) {
-        for (Member node : members.nodes()) {
-            if (configuredCluster.ids().contains(node.id())) {
-                launcher.add(plan(node, sizeFlag()));
-            } else if (Files.exists(folders.of(node.id()))) {
-                launcher.add(plan(node, joinFlag(members)));
-            }
+    /** Returns the file that comes with the program, or null if the folder has none. */
+    private @Nullable ClusterConfig shippedFile() {
+        try {
+            return settings.config().equals(NodesFile.NAME) && Files.exists(Path.of(NodesFile.NAME))
+                    ? NodesFile.readDefault(DefaultCluster.SIZE, settings, environment)
+                    : null;
+        } catch (CommandException overridden) {
+            return null; // A setting such as DYNAMO_N=5 fits only a larger cluster.
         }
     }
 
-    /** Returns the flag with the size of the default cluster, or none if a file has the nodes. */
-    private List<String> sizeFlag() {
-        return NodesFile.isDefault(settings.config())
-                ? List.of("--nodes=" + configuredCluster.nodes().size())
-                : List.of();
+    synchronized StartPlan decide(StartFacts facts) {
+        return StartPlan.decide(facts, HostPort::nextFreeAfter);
     }
 
-    /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
+    /** Returns the processes for the first start. Fails if one of their ports is in use. */
+    synchronized List<NodeLaunchSpec> planAll(StartFacts facts, StartPlan plan) {
+        requestedSize = facts.isDefault() ? plan.file().nodes().size() : null;
+        plan.nodes().forEach(this::requireFree);
+        return plan.nodes().stream()
+                .map(node ->
+                        launchSpec(node.id(), node.address(), clusterFlags(node.id(), facts, plan)))
+                .toList();
+    }
+
+    private void requireFree(Member node) {
+        settings.requireFree(HostPort.parse(node.address()), "node " + node.id());
+    }
+
+    @Override
+    public NodeLaunchSpec planRestart(NodeLaunchSpec previous) {
+        NodeId id = previous.id();
+        try {
+            StartFacts facts = readFacts();
+            StartPlan plan = decide(facts);
+            // A node that no file lists keeps its address, because the others know no other.
+            String address =
+                    isListed(id, plan) ? plan.file().member(id).address() : previous.address();
+            return launchSpec(id, address, clusterFlags(id, facts, plan));
+        } catch (CommandException | UncheckedIOException invalid) {
+            return previous; // The node reads the same file, and reports what is wrong.
+        }
+    }
+
+    private static boolean isListed(NodeId node, StartPlan plan) {
+        return plan.file().ids().contains(node) && plan.cluster().ids().contains(node);
+    }
+
+    /** Returns the flags by which a node finds its cluster. */
+    private List<String> clusterFlags(NodeId node, StartFacts facts, StartPlan plan) {
+        if (!isListed(node, plan)) {
+            return joinFlag(plan.cluster());
+        }
+        if (!facts.isDefault()) {
+            // Empty values hide these settings if the node inherits them from the environment.
+            return settings.clusterSize() == null && settings.firstPort() == null
+                    ? List.of()
+                    : List.of("--dynamo.cluster-size=", "--dynamo.first-port=");
+        }
+        String size = "--nodes=" + plan.file().nodes().size();
+        return settings.firstPort() == null
+                ? List.of(size)
+                : List.of(size, "--port=" + settings.firstPort());
+    }
+
     private static List<String> joinFlag(ClusterConfig members) {
         return List.of(
                 members.nodes().stream()
@@ -122,25 +146,34 @@ final class LocalCluster implements NewNodePlanner {
                         .collect(Collectors.joining(",", "--join=", "")));
     }
 
-    private NodeLaunchSpec plan(Member node, List<String> cluster) {
-        return launcher.plan(
-                node,
-                HostPort.parse(node.address()),
-                folders.of(node.id()),
-                cluster,
+    private NodeLaunchSpec launchSpec(NodeId id, String address, List<String> clusterFlags) {
+        return arguments.launchSpec(
+                id,
+                address,
+                HostPort.parse(address),
+                folders.of(id),
+                clusterFlags,
                 !Boolean.FALSE.equals(settings.faultInjection()));
     }
 
     @Override
-    public NodeLaunchSpec plan(ClusterConfig members, NodeId name) {
-        HostPort address = addressFor(name, members, configuredCluster);
+    public NodeLaunchSpec planJoin(ClusterConfig members, NodeId name) {
+        HostPort address = addressFor(name, members, currentFile());
         awaitFree(address, name);
         try {
             folders.clear(name);
         } catch (IOException e) {
             throw new ControlException(folders.of(name) + " could not be cleared: " + e, e);
         }
-        return plan(new Member(name, address.toString(), "", null), joinFlag(members));
+        return launchSpec(name, address.toString(), joinFlag(members));
+    }
+
+    private ClusterConfig currentFile() {
+        try {
+            return decide(readFacts()).file();
+        } catch (CommandException invalid) {
+            throw new ControlException(invalid.sentence(), invalid);
+        }
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandLineFlags;
-import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.process.ProcessSupervisor;
@@ -23,8 +22,7 @@ public final class ConsoleProgram extends ServerProgram<Startup> {
 
     @Override
     protected Startup prepare(Settings settings, GenericApplicationContext context) {
-        ClusterConfig cluster =
-                NodesFile.read(settings, DefaultCluster.SIZE, context.getEnvironment());
+        ClusterConfig cluster = NodesFile.read(settings, context.getEnvironment());
         NodeClient http =
                 nodeClient(settings, BrowserServer.listen(settings, "the dashboard", context));
         ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);

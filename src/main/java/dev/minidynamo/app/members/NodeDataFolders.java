@@ -2,13 +2,10 @@ package dev.minidynamo.app.members;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.config.CommandException;
-import dev.minidynamo.config.HostPort;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
-import dev.minidynamo.store.membership.NodesFileRingChange;
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.offline.OfflineFolder;
@@ -26,11 +23,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The data folders of a cluster that runs entirely on this machine, one for each node. */
@@ -79,27 +76,13 @@ public record NodeDataFolders(Path root) {
                         node.command().isPresent() && node.command().equals(parent.command()));
     }
 
-    /**
-     * Fails if the nodes would refuse a file because it lacks members, and these have their folders
-     * here. They would not be started, so many keys could not be read.
-     */
-    public void requireNoDataLeftOut(Membership last, ClusterConfig file) {
-        List<NodeId> leftOut =
-                last.config().ids().stream()
-                        .filter(node -> !file.ids().contains(node) && Files.exists(of(node)))
-                        .toList();
-        String refusal = new NodesFileRingChange(file).refusal(last, Set.of(), _ -> false);
-        if (!leftOut.isEmpty() && !refusal.isEmpty()) {
-            throw new CommandException(
-                    "nodes.json lacks the nodes %s, which hold data in %s. List all %d nodes in it. To have fewer, remove nodes while the cluster runs."
-                            .formatted(
-                                    leftOut, root.toAbsolutePath(), last.config().nodes().size()));
-        }
-    }
-
-    /** Whether each member that the file lists has its folder here. */
-    public boolean hasAllThatAreListed(Membership last, ClusterConfig file) {
-        return file.ids().stream().filter(last::contains).allMatch(node -> Files.exists(of(node)));
+    /** Returns the nodes that have a folder here. */
+    public Set<NodeId> nodes() {
+        return all().stream()
+                .map(folder -> String.valueOf(folder.getFileName()))
+                .filter(NodeId::isWellFormed)
+                .map(NodeId::new)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the folders in {@link #root}, which may not exist. */
@@ -154,44 +137,6 @@ public record NodeDataFolders(Path root) {
     }
 
     /**
-     * Returns the cluster with the members of the saved ring {@code last}, and with the addresses
-     * and settings in nodes.json. It is called if users have added or removed members, because
-     * nodes.json then does not list the current ones. If the addresses in the file have changed,
-     * the local nodes that are not in the file move to the free ports after them. For example, if
-     * the file moves n1, n2 and n3 to the ports 9101 to 9103, n4 moves to 9104.
-     */
-    public ClusterConfig members(Membership last, ClusterConfig file) {
-        List<Member> before = last.config().nodes();
-        List<Member> nodes = new ArrayList<>();
-        for (Member node : before) {
-            if (file.ids().contains(node.id())) {
-                nodes.add(node.at(file.member(node.id())));
-            }
-        }
-        boolean moved = !before.containsAll(nodes) || !last.displacedBy(file).isEmpty();
-        for (Member node : before) {
-            if (!file.ids().contains(node.id())) {
-                boolean moves = moved && Files.exists(of(node.id()));
-                nodes.add(moves ? withNextFreePort(node, nodes, file) : node);
-            }
-        }
-        try {
-            return last.config().withNodes(nodes).withSettingsOf(file);
-        } catch (IllegalArgumentException taken) {
-            throw new CommandException(taken.getMessage() + ".");
-        }
-    }
-
-    private static Member withNextFreePort(Member node, List<Member> nodes, ClusterConfig file) {
-        HostPort free =
-                HostPort.nextFreeAfter(
-                        Stream.concat(nodes.stream(), file.nodes().stream()).toList());
-        return free == null
-                ? node
-                : new Member(node.id(), free.toString(), node.zone(), node.agent());
-    }
-
-    /**
      * Writes the addresses of the members to the ring files of the nodes, before the nodes start.
      * If a member is not in nodes.json, the other nodes know its address only from their ring
      * files.
@@ -235,13 +180,20 @@ public record NodeDataFolders(Path root) {
         return last != null && !last.contains(node);
     }
 
+    /** Whether the others have removed the node while it was down, and it is still down. */
+    private boolean wasRemoved(NodeId node) throws IOException {
+        Membership last = ring(of(node));
+        Membership newest = last == null ? null : newestRing(last.config().cluster());
+        return newest != null && !newest.contains(node) && FileDisk.lockHolder(of(node)).isEmpty();
+    }
+
     /**
-     * Frees the name of a node that has left the ring. Its folder is deleted if it has no keys, and
-     * otherwise moved to {@link #FORMER}: a node that was removed as dead has handed nothing over,
-     * and no node hands over what it has set aside.
+     * Frees the name of a node that is no member any more. Its folder is deleted if it has no keys,
+     * and otherwise moved to {@link #FORMER}: a node that was removed as dead has handed nothing
+     * over, and no node hands over what it has set aside.
      */
     public void clear(NodeId node) throws IOException {
-        if (!hasLeft(node)) {
+        if (!hasLeft(node) && !wasRemoved(node)) {
             return;
         }
         if (hasNoKeys(of(node))) {

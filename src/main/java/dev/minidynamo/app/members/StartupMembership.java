@@ -5,7 +5,6 @@ import dev.minidynamo.app.setup.ListenAddressResolver;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
-import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
@@ -61,7 +60,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
         if (!settings.seeds().isEmpty()) {
             return joining(id(name), settings, tls, environment);
         }
-        ClusterConfig cluster = NodesFile.read(settings, DefaultCluster.SIZE, environment);
+        ClusterConfig cluster = NodesFile.read(settings, environment);
         Member self = NodesFile.member(flag, name, cluster);
         requireFreeAddresses(settings, tls, self.id(), cluster);
         return new StartupMembership(cluster, sourceOfFile(settings), self, false);

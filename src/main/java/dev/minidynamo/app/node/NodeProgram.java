@@ -4,7 +4,6 @@ import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.app.setup.ListenAddressResolver;
-import dev.minidynamo.app.setup.NodeProcessLauncher;
 import dev.minidynamo.app.setup.OpenPort;
 import dev.minidynamo.app.setup.PortCheck;
 import dev.minidynamo.app.setup.PortRequirements;
@@ -14,6 +13,7 @@ import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.EagerBeans;
 import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.NodesFileWarnings;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.JoinTask;
@@ -103,8 +103,8 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         NodeId self = membership.self().id();
         if (settings.supervised()) {
             ParentProcessWatcher.start(settings.drain());
-        } else if (!cluster.quorumsOverlap()) {
-            LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
+        } else {
+            NodesFileWarnings.of(cluster).forEach(LOG::warn);
         }
         HostPort listen =
                 ListenAddressResolver.orUsual(

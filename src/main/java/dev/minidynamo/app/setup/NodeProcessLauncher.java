@@ -4,12 +4,11 @@ import dev.minidynamo.cli.launch.ClassCacheRecorder;
 import dev.minidynamo.cli.launch.NodeCommandLine;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
-import dev.minidynamo.config.CommandLineFlags;
-import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.NodesFileWarnings;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.process.ChildProcessStarter;
-import dev.minidynamo.process.NewNodePlanner;
 import dev.minidynamo.process.NodeLaunchSpec;
+import dev.minidynamo.process.NodePlanner;
 import dev.minidynamo.process.NodeProcessEvent;
 import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.NodeStarter;
@@ -17,17 +16,16 @@ import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,18 +37,8 @@ public final class NodeProcessLauncher {
 
     private static final String AGENT = "agent";
 
-    /**
-     * The flags of this process that its child processes do not inherit. Each child gets its own
-     * value, or has no use for the flag.
-     */
-    private static final String NOT_PASSED_ON =
-            "id node config cluster-size join listen data-dir heap fault-injection read-only";
-
-    private final CommandLineFlags flags;
     private final Settings settings;
-    private final ClusterConfig cluster;
     private final int nameWidth;
-    private final List<NodeLaunchSpec> launchSpecs = new ArrayList<>();
     private @Nullable ProcessSupervisor supervisor;
 
     /**
@@ -61,66 +49,31 @@ public final class NodeProcessLauncher {
 
     private boolean listening;
 
-    public NodeProcessLauncher(CommandLineFlags flags, Settings settings, ClusterConfig cluster) {
-        this.flags = flags;
+    public NodeProcessLauncher(Settings settings, ClusterConfig cluster) {
         this.settings = settings;
-        this.cluster = cluster;
         this.nameWidth =
                 Stream.concat(Stream.of(AGENT), cluster.ids().stream().map(NodeId::value))
                         .mapToInt(String::length)
                         .max()
                         .orElseThrow();
-        if (!cluster.quorumsOverlap()) {
-            print("Warning: " + overlapWarning(cluster));
-        }
-    }
-
-    /** Returns the warning for quorums that do not overlap. */
-    public static String overlapWarning(ClusterConfig cluster) {
-        return "R=%d and W=%d do not overlap with N=%d, so a read may miss the latest write."
-                .formatted(cluster.r(), cluster.w(), cluster.n());
-    }
-
-    /** Adds a node, which {@link #start} will start as a child process. */
-    public void add(NodeLaunchSpec launchSpec) {
-        launchSpecs.add(launchSpec);
+        NodesFileWarnings.of(cluster).forEach(warning -> print("Warning: " + warning));
     }
 
     /**
-     * Returns the plan for a child process. {@code cluster} has the flags that the node needs
-     * besides {@code --config} to find its cluster.
-     */
-    public NodeLaunchSpec plan(
-            ClusterConfig.Member node,
-            HostPort listen,
-            Path data,
-            List<String> cluster,
-            boolean faultInjection) {
-        settings.requireFree(listen, "node " + node.id());
-        List<String> arguments = new ArrayList<>();
-        arguments.add("--id=" + node.id());
-        arguments.add("--config=" + settings.config());
-        arguments.addAll(cluster);
-        arguments.add("--listen=" + listen);
-        arguments.add("--data-dir=" + data);
-        arguments.add("--fault-injection=" + faultInjection);
-        arguments.add("--supervised");
-        if (settings.insecure() && !flags.has("insecure")) { // it may be a default of the image
-            arguments.add("--insecure=true");
-        }
-        arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
-        return new NodeLaunchSpec(node.id(), node.address(), arguments, settings.drain());
-    }
-
-    /**
-     * Starts all planned nodes: as child processes, unless there is a {@link NodeStarter} among the
-     * beans. Without a planner, no nodes can be added later.
+     * Starts nodes: as child processes, unless there is a {@link NodeStarter} among the beans.
+     *
+     * @param ring the ring with which the nodes start
+     * @param planner null if no nodes can be added later, and each node always gets the same flags
      */
     public ProcessSupervisor start(
-            NodeClient http, @Nullable NewNodePlanner planner, BeanFactory beans) {
+            List<NodeLaunchSpec> launchSpecs,
+            Membership ring,
+            NodeClient http,
+            @Nullable NodePlanner planner,
+            BeanFactory beans) {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
-                        cluster,
+                        ring,
                         launchSpecs,
                         beans.getBeanProvider(NodeStarter.class)
                                 .getIfAvailable(this::childProcessStarter),

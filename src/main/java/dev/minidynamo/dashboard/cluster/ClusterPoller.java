@@ -166,7 +166,7 @@ public final class ClusterPoller {
                             .members();
             if (next.config().cluster().equals(now.config().cluster())) {
                 ring.replaceWith(new Ring(next));
-                supervisor.updateMembers(next.config());
+                supervisor.updateMembers(next);
             }
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} did not report its ring.", newest.id(), e); // the next look() asks again

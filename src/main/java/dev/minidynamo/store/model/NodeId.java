@@ -19,7 +19,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
      * Whether a text is a valid id. It uses no regular expression, because this check runs for
      * every record that is read from a log.
      */
-    private static boolean isWellFormed(String value) {
+    public static boolean isWellFormed(String value) {
         if (value.isEmpty() || value.length() > MAX_LENGTH || value.charAt(0) == '.') {
             return false;
         }

@@ -1,7 +1,6 @@
 package dev.minidynamo.app.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -68,19 +67,6 @@ class NodeDataFoldersTest {
         assertThat(folders.newestRing("test")).isNull();
     }
 
-    @Test
-    void aFileThatLacksAllOwnersOfSomeKeysIsRefusedWhileTheirFoldersExist() throws IOException {
-        Membership last = Membership.of(cluster("n1", "n2", "n3")).agreed();
-        ClusterConfig smaller = cluster("n1", "n2");
-        folders.requireNoDataLeftOut(last, smaller);
-
-        write("n3", last);
-        folders.requireNoDataLeftOut(last, last.config());
-        folders.requireNoDataLeftOut(THREE, smaller); // n3 has joined, so no file removes it.
-        assertThatThrownBy(() -> folders.requireNoDataLeftOut(last, smaller))
-                .hasMessageStartingWith("nodes.json lacks the nodes [n3]");
-    }
-
     private static ClusterConfig at(int firstPort, int r, int w) {
         List<ClusterConfig.Member> members = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -90,28 +76,16 @@ class NodeDataFoldersTest {
         return new ClusterConfig("demo", members, 1, 3, r, w);
     }
 
-    private static List<String> addresses(ClusterConfig cluster) {
-        return cluster.nodes().stream().map(ClusterConfig.Member::address).toList();
-    }
-
     @Test
-    void aNodeThatJoinedMovesAlongWithThoseOfNodesJson() throws IOException {
-        ClusterConfig.Member fourth =
-                new ClusterConfig.Member(new NodeId("n4"), "127.0.0.1:21104", "", null);
-        Membership last = Membership.of(at(21_100, 2, 2)).with(fourth);
+    void theRingsOfAllMembersGetNewAddressesButNoNewSettings() throws IOException {
+        Membership last = Membership.of(at(21_100, 2, 2)).with(local("n4", 21_104));
         for (String node : List.of("n1", "n2", "n3", "n4")) {
             write(node, last);
         }
-        assertThat(folders.members(last, at(21_100, 2, 2))).isEqualTo(last.config());
+        ClusterConfig now = Membership.of(at(21_200, 1, 3)).with(local("n4", 21_204)).config();
 
-        ClusterConfig now = folders.members(last, at(21_200, 1, 3));
-        assertThat(addresses(now))
-                .startsWith("127.0.0.1:21201", "127.0.0.1:21202", "127.0.0.1:21203")
-                .last()
-                .isNotEqualTo(fourth.address())
-                .asString()
-                .startsWith("127.0.0.1:212");
         folders.update(now);
+
         for (String node : List.of("n1", "n4")) {
             Membership known = NodeDataFolders.ring(root.resolve(node));
             assertThat(known.config().nodes()).isEqualTo(now.nodes());
@@ -121,10 +95,18 @@ class NodeDataFoldersTest {
     }
 
     @Test
-    void aNodeThatWasStartedElsewhereStaysWhereItIs() {
-        ClusterConfig.Member far = new ClusterConfig.Member(new NodeId("n4"), "far:1", "", null);
-        Membership last = Membership.of(at(21_100, 2, 2)).with(far);
-        assertThat(addresses(folders.members(last, at(21_200, 2, 2)))).last().isEqualTo("far:1");
+    void theFolderOfANodeThatWasRemovedWhileItWasDownIsMovedAway() throws IOException {
+        StoreFiller.fill(root.resolve("n3"), "demo", "n3", 1, 1);
+        write("n3", THREE);
+        write("n1", THREE);
+        folders.clear(N3);
+        assertThat(root.resolve("n3")).exists();
+
+        write("n1", THREE.without(N3));
+        folders.clear(N3);
+
+        assertThat(root.resolve("n3")).doesNotExist();
+        assertThat(root.resolve("former-nodes")).isNotEmptyDirectory();
     }
 
     @Test
@@ -172,25 +154,6 @@ class NodeDataFoldersTest {
         when(info.command()).thenReturn(Optional.ofNullable(command));
         when(info.commandLine()).thenReturn(Optional.ofNullable(line));
         return info;
-    }
-
-    @Test
-    void aNodeThatJoinedMakesRoomForTheNodesOfALargerFile() throws IOException {
-        ClusterConfig three = at(21_100, 2, 2);
-        Membership last = Membership.of(three).with(local("extra", 21_104));
-        write("extra", last);
-        ClusterConfig five =
-                Membership.of(three).with(local("n4", 21_104)).with(local("n5", 21_105)).config();
-
-        assertThat(addresses(folders.members(last, five))).last().isNotIn(addresses(five));
-    }
-
-    @Test
-    void aMemberWithoutAFolderHereKeepsAFileFromListingIt() throws IOException {
-        write("n1", THREE);
-        write("n2", THREE);
-        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n4"))).isTrue();
-        assertThat(folders.hasAllThatAreListed(THREE, cluster("n1", "n2", "n3"))).isFalse();
     }
 
     private static ClusterConfig.Member local(String id, int port) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 import dev.minidynamo.process.ChildProcessStarter;
@@ -15,6 +14,7 @@ import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Tag;
@@ -62,10 +62,8 @@ class NodeProcessLauncherTest {
                         1,
                         1,
                         1);
-        NodeProcessLauncher nodes =
-                new NodeProcessLauncher(
-                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
-        nodes.add(new NodeLaunchSpec(N1, address, List.of("sleep", "60")));
+        NodeProcessLauncher nodes = new NodeProcessLauncher(settings(), cluster);
+        NodeLaunchSpec sleeping = new NodeLaunchSpec(N1, address, List.of("sleep", "60"));
         BeanFactory beans =
                 new StaticListableBeanFactory(
                         Map.of(
@@ -74,7 +72,12 @@ class NodeProcessLauncherTest {
                                 "starter",
                                 new ChildProcessStarter(command -> command)));
         try (ProcessSupervisor supervisor =
-                nodes.start(new NodeClient(null, null, null), null, beans)) {
+                nodes.start(
+                        List.of(sleeping),
+                        Membership.of(cluster),
+                        new NodeClient(null, null, null),
+                        null,
+                        beans)) {
             await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
             assertThat(output).contains("n1 is starting").doesNotContain("is up");
             nodes.awaitUp();
@@ -97,9 +100,7 @@ class NodeProcessLauncherTest {
                         1,
                         1,
                         1);
-        NodeProcessLauncher nodes =
-                new NodeProcessLauncher(
-                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
+        NodeProcessLauncher nodes = new NodeProcessLauncher(settings(), cluster);
         nodes.printFrom("a", "one");
         nodes.printFrom(longName, "two");
         assertThat(output.getOut().lines())

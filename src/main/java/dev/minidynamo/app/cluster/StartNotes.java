@@ -1,0 +1,194 @@
+package dev.minidynamo.app.cluster;
+
+import dev.minidynamo.config.DefaultCluster;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.store.membership.NodesFileDifference;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts a {@link StartPlan} into words: what the start changes, and what it cannot follow. */
+final class StartNotes {
+
+    /** A setting of the ring, by its name in messages. */
+    private record Setting(String name, Function<ClusterConfig, Object> value) {}
+
+    private static final List<Setting> SETTINGS =
+            List.of(
+                    new Setting("N", ClusterConfig::n),
+                    new Setting("R", ClusterConfig::r),
+                    new Setting("W", ClusterConfig::w),
+                    new Setting("vnodes", ClusterConfig::vnodes),
+                    new Setting("siblings", ClusterConfig::siblings));
+
+    private StartNotes() {}
+
+    /** Returns the lines that follow "Cluster is up". */
+    static List<String> lines(StartFacts facts, StartPlan plan) {
+        List<String> changes = new ArrayList<>(plan.changes());
+        add(changes, plan.newcomers(), "joins", "join");
+        boolean byFile = facts.file() != null && facts.requestedSize() == null;
+        List<String> lines = new ArrayList<>();
+        if (!changes.isEmpty()) {
+            String cause = byFile ? facts.fileName() : "This start";
+            lines.add(cause + " changes the cluster: " + sentence(changes));
+        }
+        lines.addAll(plan.differences());
+        return lines;
+    }
+
+    /**
+     * Returns the line about the plan for the next start, or none if that changes nothing. A node
+     * that has just joined runs without the file, so the file's settings have to wait.
+     */
+    static List<String> linesAboutNextStart(StartPlan next) {
+        int size = next.file().nodes().size();
+        String flag = size == DefaultCluster.SIZE ? "" : " with --nodes=" + size;
+        return next.changes().isEmpty()
+                ? List.of()
+                : List.of("At the next start" + flag + ", " + sentence(next.changes()));
+    }
+
+    private static String sentence(List<String> clauses) {
+        int last = clauses.size() - 1;
+        String others = last == 0 ? "" : String.join(", ", clauses.subList(0, last)) + ", and ";
+        return others + clauses.getLast() + ".";
+    }
+
+    /** Returns a part of a sentence for each change from one ring to the next. */
+    static List<String> changes(ClusterConfig before, ClusterConfig after) {
+        List<String> changes = new ArrayList<>();
+        add(changes, onlyIn(after, before), "joins", "join");
+        add(
+                changes,
+                onlyIn(before, after),
+                "is removed without handing over its data",
+                "are removed without handing over their data");
+        add(
+                changes,
+                withOther(Member::address, before, after),
+                "gets another address",
+                "get other addresses");
+        add(changes, withOther(Member::zone, before, after), "changes its zone", "change zones");
+        for (Setting setting : differingSettings(before, after)) {
+            changes.add(
+                    "%s goes from %s to %s"
+                            .formatted(
+                                    setting.name,
+                                    setting.value.apply(before),
+                                    setting.value.apply(after)));
+        }
+        return changes;
+    }
+
+    private static void add(List<String> changes, List<NodeId> nodes, String ofOne, String ofMany) {
+        if (!nodes.isEmpty()) {
+            changes.add(names(nodes) + " " + (nodes.size() == 1 ? ofOne : ofMany));
+        }
+    }
+
+    /**
+     * Returns what the file says and the cluster will not do, with the way to change that. With
+     * {@code --nodes}, or without a file, the user has asked for nothing that could differ.
+     */
+    static List<String> differences(StartFacts facts, Membership saved, ClusterConfig cluster) {
+        ClusterConfig file = facts.file();
+        if (saved.leaving() != null) {
+            return List.of(
+                    ("%s is still leaving, and ends once it has handed over its data. If you have"
+                                    + " changed %s, start again after that.")
+                            .formatted(saved.leaving(), facts.fileName()));
+        }
+        if (file == null || facts.requestedSize() != null) {
+            return List.of();
+        }
+        List<String> differences = new ArrayList<>();
+        differences.add(otherMembers(facts, file, cluster));
+        differences.add(NodesFileDifference.keptZones(file, cluster));
+        differences.removeIf(String::isEmpty);
+        return differences;
+    }
+
+    private static String otherMembers(
+            StartFacts facts, ClusterConfig file, ClusterConfig cluster) {
+        List<NodeId> missing = onlyIn(file, cluster);
+        List<NodeId> unlisted = onlyIn(cluster, file);
+        if (missing.isEmpty() && unlisted.isEmpty()) {
+            return "";
+        }
+        boolean onlySize = facts.isDefault() && DefaultCluster.hasItsNames(cluster.ids());
+        List<String> kept =
+                differingSettings(file, cluster).stream()
+                        .map(setting -> setting.name + "=" + setting.value.apply(cluster))
+                        .toList();
+        String contrast =
+                "%s lists %s, but the cluster in %s has %s%s. "
+                        .formatted(
+                                facts.fileName(),
+                                onlySize ? file.nodes().size() + " nodes" : names(file.ids()),
+                                facts.dataFolder(),
+                                onlySize ? cluster.nodes().size() : names(cluster.ids()),
+                                kept.isEmpty() ? "" : ", and keeps " + DisplayFormat.list(kept));
+        if (onlySize && unlisted.isEmpty()) {
+            return contrast + "To grow it, start once with --nodes=" + file.nodes().size() + ".";
+        }
+        String reason =
+                onlySize
+                        ? ""
+                        : "The file no longer decides the members, because a node has joined or"
+                                + " left by a command. ";
+        String listThem = "list exactly the members in " + facts.fileName();
+        if (file.nodes().size() < cluster.n()) { // no node can leave while fewer than N would stay
+            return contrast + reason + "To change N, " + listThem + ", and start again.";
+        }
+        String advice = "To get the nodes of the file, run " + commands(missing, unlisted);
+        return contrast
+                + reason
+                + advice
+                + (kept.isEmpty()
+                        ? "."
+                        : ", and start again. To change only the settings, " + listThem + ".");
+    }
+
+    private static String commands(List<NodeId> toAdd, List<NodeId> toRemove) {
+        List<String> commands = new ArrayList<>();
+        toAdd.forEach(node -> commands.add("\"nodes add " + node + "\""));
+        if (!toRemove.isEmpty()) {
+            commands.add(
+                    toRemove.stream()
+                            .map(NodeId::value)
+                            .collect(Collectors.joining(" ", "\"nodes remove ", "\"")));
+        }
+        return DisplayFormat.list(commands);
+    }
+
+    private static List<Setting> differingSettings(ClusterConfig one, ClusterConfig other) {
+        return SETTINGS.stream()
+                .filter(setting -> !setting.value.apply(one).equals(setting.value.apply(other)))
+                .toList();
+    }
+
+    private static List<NodeId> onlyIn(ClusterConfig one, ClusterConfig other) {
+        return one.ids().stream().filter(node -> !other.ids().contains(node)).toList();
+    }
+
+    /** Returns the members of both rings for which a field differs. */
+    private static List<NodeId> withOther(
+            Function<Member, String> field, ClusterConfig before, ClusterConfig after) {
+        return after.nodes().stream()
+                .filter(node -> before.ids().contains(node.id()))
+                .filter(node -> !field.apply(node).equals(field.apply(before.member(node.id()))))
+                .map(Member::id)
+                .toList();
+    }
+
+    private static String names(List<NodeId> nodes) {
+        return DisplayFormat.list(nodes.stream().map(NodeId::value).toList());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.minidynamo.app.setup;
+
+import dev.minidynamo.config.CommandLineFlags;
+import dev.minidynamo.config.HostPort;
+import dev.minidynamo.config.Settings;
+import dev.minidynamo.process.NodeLaunchSpec;
+import dev.minidynamo.store.model.NodeId;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Builds the arguments of a node that this process starts, from the flags of this process. */
+public record NodeArguments(CommandLineFlags flags, Settings settings) {
+
+    /**
+     * The flags of this process that its child processes do not inherit. Each child gets its own
+     * value, or has no use for the flag.
+     */
+    private static final String NOT_PASSED_ON =
+            "id node config cluster-size first-port join listen data-dir heap fault-injection"
+                + " read-only";
+
+    /**
+     * Returns the description of a child process.
+     *
+     * @param address the address at which this process calls the node
+     * @param cluster the flags that the node needs besides {@code --config} to find its cluster
+     */
+    public NodeLaunchSpec launchSpec(
+            NodeId id,
+            String address,
+            HostPort listen,
+            Path data,
+            List<String> cluster,
+            boolean faultInjection) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add("--id=" + id);
+        arguments.add("--config=" + settings.config());
+        arguments.addAll(cluster);
+        arguments.add("--listen=" + listen);
+        arguments.add("--data-dir=" + data);
+        arguments.add("--fault-injection=" + faultInjection);
+        arguments.add("--supervised");
+        if (settings.insecure() && !flags.has("insecure")) { // it may be a default of the image
+            arguments.add("--insecure=true");
+        }
+        arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
+        return new NodeLaunchSpec(id, address, arguments, settings.drain());
+    }
+}
