@@ -20,7 +20,7 @@ public record NodeArguments(CommandLineFlags flags, Settings settings) {
      */
     private static final String NOT_PASSED_ON =
             "id node config cluster-size first-port join listen data-dir heap fault-injection"
-                + " read-only";
+                    + " read-only";
 
     /**
      * Returns the description of a child process.

@@ -56,7 +56,7 @@ class StartPlanTest {
         assertThat(single.lines(null))
                 .containsExactly(
                         "nodes.json lists 3 nodes, but the cluster in data has 1, and keeps N=1,"
-                            + " R=1 and W=1. To grow it, start once with --nodes=3.");
+                                + " R=1 and W=1. To grow it, start once with --nodes=3.");
         assertThat(single.lines(1)).isEmpty();
         assertThat(single.withFile(null).lines(null)).isEmpty();
         assertThat(CLONE.start(5).withFile(null).plan(null).cluster()).isEqualTo(ofSize(5));

@@ -71,14 +71,16 @@ public final class BulkPlanGenerator {
                     listing(moment(changes), random.nextInt(spec.nodes()), /* complete= */ false));
         }
         for (int i = random.nextInt(8); i > 0; i--) {
-            steps.add(batch(moment(changes), mayWrite));
+            steps.add(batch(timeOfWrite(moment(changes)), mayWrite));
         }
         for (int i = mayWrite ? random.nextInt(5) : 0; i > 0; i--) {
-            addAbandonedWrites(steps, moment(changes), faultKinds.contains(FaultKind.PAUSE));
+            addAbandonedWrites(
+                    steps, timeOfWrite(moment(changes)), faultKinds.contains(FaultKind.PAUSE));
         }
         if (mayWrite && faultKinds.contains(FaultKind.SLOW_LINK)) {
             for (int i = random.nextInt(4); i > 0; i--) {
-                addListOfALateOwner(steps, random.nextInt((int) spec.activeMillis() - 500));
+                addListOfALateOwner(
+                        steps, timeOfWrite(random.nextInt((int) spec.activeMillis() - 500)));
             }
         }
         for (int i = 2 + random.nextInt(4); i > 0; i--) {
@@ -95,7 +97,7 @@ public final class BulkPlanGenerator {
         List<Integer> order = spec.byOwnership(key);
         int place = random.nextInt(spec.n());
         int late = order.get(place);
-        int writer = order.get((place + 1) % order.size());
+        int writer = writer(order.get((place + 1) % order.size()));
         steps.add(line(atMillis, Verb.PUT, writer, key, strict(), 20));
         steps.add(new PlanStep.Fault(atMillis + 200, FaultKind.SLOW_LINK, writer, late, 50, 800));
         steps.add(line(atMillis + 200, writingVerb(), writer, key, strict(), 20));
@@ -108,8 +110,8 @@ public final class BulkPlanGenerator {
      * version. Soon after the client has given up, another one writes one of the keys.
      */
     private void addAbandonedWrites(List<PlanStep> steps, long atMillis, boolean mayPause) {
-        int node = random.nextInt(spec.nodes());
-        int other = (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
+        int node = writer(random.nextInt(spec.nodes()));
+        int other = writer((node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes());
         long linkMillis =
                 switch (random.nextInt(3)) {
                     case 0 -> 2;
@@ -140,9 +142,24 @@ public final class BulkPlanGenerator {
 
         long laterMillis = againMillis + random.nextInt(200);
         if (laterMillis <= spec.activeMillis()) {
-            int any = random.nextInt(spec.nodes());
+            int any = writer(random.nextInt(spec.nodes()));
             steps.add(line(laterMillis, writingVerb(), any, first.getFirst().key(), strict(), 20));
         }
+    }
+
+    /** Whether the base plan has the theme {@link PlanTheme#HINTS_ALONE}. */
+    private boolean reliesOnHints() {
+        return spec.comparison() == SimClusterSpec.Comparison.NEVER;
+    }
+
+    /** Returns the node, unless the plan relies on hints, and kills this node at any time. */
+    private int writer(int node) {
+        return reliesOnHints() && node == spec.nodes() - 1 ? 0 : node;
+    }
+
+    /** Returns the time, or an earlier one if the hints must be stored before their nodes die. */
+    private long timeOfWrite(long atMillis) {
+        return reliesOnHints() ? atMillis % PlanTheme.HINTED_WRITES_MILLIS : atMillis;
     }
 
     private Verb writingVerb() {
@@ -192,7 +209,7 @@ public final class BulkPlanGenerator {
     }
 
     private PlanStep batch(long atMillis, boolean mayWrite) {
-        int node = random.nextInt(spec.nodes());
+        int node = writer(random.nextInt(spec.nodes()));
         boolean strict = strict();
         List<PlanStep.Request> lines = new ArrayList<>();
         for (int i = 1 + random.nextInt(20); i > 0; i--) {

@@ -148,7 +148,8 @@ final class ClientRequestGenerator {
     private int spanMillis() {
         return switch (theme) {
             case AWAY, LAST_HOLDER, RESTORED -> 2 * TURN_MILLIS;
-            case HINTS_ALONE, FORGETTING -> 4_000;
+            case HINTS_ALONE -> PlanTheme.HINTED_WRITES_MILLIS;
+            case FORGETTING -> 4_000;
             default -> (int) spec.activeMillis();
         };
     }

@@ -141,6 +141,9 @@ enum PlanTheme {
      */
     MISLED(LOSS, DUPLICATE, READ_ERROR, COMPACT);
 
+    /** The time within which clients begin their writes, in {@link #HINTS_ALONE}. */
+    static final int HINTED_WRITES_MILLIS = 4_000;
+
     /** The time at which the nodes with hints restart, in {@link #HINTS_ALONE}. */
     static final long HOLDERS_RESTART_MILLIS = 11_000;
 
