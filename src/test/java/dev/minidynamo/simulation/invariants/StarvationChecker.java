@@ -11,14 +11,16 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
  * P18: contending requests are served in order. After the healing, up to three members keep writing
  * one key, and the last of them is further away. Each write may be overtaken only a few times. It
- * has to succeed, except that the outcome of each member's first write may be unknown.
+ * has to succeed, except that the outcome of the writes that meet first may be unknown.
  */
 public final class StarvationChecker {
 
@@ -31,6 +33,7 @@ public final class StarvationChecker {
     private final SimCluster cluster;
     private final ClientHistoryChecker history;
     private final int key;
+    private final Set<SimNode> withEndedWrite = new HashSet<>();
     private int begun;
     private int written;
 
@@ -87,8 +90,9 @@ public final class StarvationChecker {
         // A single owner needs no messages, and writes many times before a rival is heard.
         int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
-        // The nodes take turns only after their first writes have met.
-        boolean mayCollide = written == 0;
+        // The nodes take turns only after their writes have met. The node that wins first learns of
+        // that from a loser, and may begin its next write before.
+        boolean mayCollide = Set.of(node).containsAll(withEndedWrite);
         Consumer<WriteOutcome> next =
                 outcome -> {
                     int overtaking = written - writtenBefore;
@@ -106,6 +110,7 @@ public final class StarvationChecker {
                                             + " writes, and got "
                                             + outcome);
                     written++;
+                    withEndedWrite.add(node);
                     if (begun < WRITES) {
                         keepWriting(node, config);
                     }
