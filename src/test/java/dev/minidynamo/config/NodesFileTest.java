@@ -105,10 +105,10 @@ class NodesFileTest {
                     + " has the address \"a:1\" twice; addresses of nodes and agents must be"
                     + " distinct.",
                 "{'nodes':[N1,N2],'vnodes':1,'n':3,'r':1,'w':1}|n is 3; it must be 1 to 2, because"
-                    + " it cannot exceed the number of nodes.",
+                        + " it cannot exceed the number of nodes.",
                 "{'nodes':[N1,N2],'vnodes':1,'n':2,'r':0,'w':1}|r is 0; it must be 1 to 2.",
                 "{'nodes':[N1,N2],'vnodes':1,'n':2,'r':1,'w':3}|w is 3; it must be 1 to 2, because"
-                    + " it cannot exceed n.",
+                        + " it cannot exceed n.",
                 "{'nodes':[N1,N2],'vnodes':0,'n':2,'r':1,'w':1}|vnodes is 0; it must be 1 to"
                         + " 1024.",
                 "{'nodes':[],'vnodes':1,'n':1,'r':1,'w':1}|nodes is empty; at least one node is"

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /**
  * A random plan in which an operator changes addresses and settings, while nodes are killed, links
- * are cut, and clients use a lock and a counter.
+ * are cut, messages are lost, and clients use a lock and a counter.
  *
  * <p>The operator does only what the manual demands, and what the health of a node advises. In the
  * end, all members must reach and admit each other, also after a restart with unchanged files.
@@ -50,12 +50,6 @@ public final class AddressPlan {
 
     private static final long PATIENCE_MILLIS = seconds(90);
     private static final long POLL_MILLIS = 500;
-
-    /**
-     * A real process is away for longer than one heartbeat, so its peers notice the restart, and
-     * send it their rings. A member without a file learns their addresses only in this way.
-     */
-    private static final long BOOT_MILLIS = 700;
 
     /** A node that has just started may refuse writes for this long. */
     private static final long START_MILLIS = seconds(3);
@@ -214,7 +208,7 @@ public final class AddressPlan {
         }
     }
 
-    /** Lets some time pass, in which a link may be cut, or a member may be killed. */
+    /** Lets some time pass, in which messages may be lost, or a member may be killed. */
     private void disturb() {
         List<Machine> two = shuffled(members).subList(0, 2);
         int fault = random.nextInt(6);
@@ -228,12 +222,18 @@ public final class AddressPlan {
             cut(two, 1);
             story.cluster().after(random.nextInt(6_000), () -> cut(two, -1));
         }
+        if (fault == 2 || fault == 3) {
+            int percent = 10 + random.nextInt(30);
+            note(percent + " % of all messages are lost");
+            story.cluster().network.links().lose(percent);
+        }
         Machine killed = fault == 1 && two.getFirst().node() != null ? two.getFirst() : null;
         if (killed != null) {
             note(killed.member.id() + " is killed");
             killed.stop();
         }
         story.waitFor(random.nextInt(random.nextInt(3) == 0 ? 5_000 : 500));
+        story.cluster().network.links().lose(0);
         if (killed != null) {
             restart(killed);
         }
@@ -299,8 +299,6 @@ public final class AddressPlan {
         if (machine.hasFile()) {
             machine.startWithFile(file);
         } else {
-            machine.stop();
-            story.waitFor(BOOT_MILLIS);
             machine.restart();
         }
     }
