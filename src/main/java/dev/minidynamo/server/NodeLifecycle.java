@@ -18,6 +18,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
+import java.util.Set;
+
 /**
  * Starts the node before the web server and stops it after the web server, so that no request
  * reaches a stopped node.
@@ -41,7 +43,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final long drainMillis;
     private final NodesFileDifference.Source fileSource;
     private Scheduler.Timer outageLogTimer = () -> {};
-    private String settings = "";
+    private ClusterConfig loggedRing;
     private volatile boolean running;
 
     NodeLifecycle(
@@ -53,6 +55,7 @@ public class NodeLifecycle implements SmartLifecycle {
             ApiOptions options,
             ObjectProvider<NodesFileDifference.Source> fileSource) {
         this.node = node;
+        this.loggedRing = node.ring().members().config();
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
@@ -67,14 +70,18 @@ public class NodeLifecycle implements SmartLifecycle {
                 loopCaller.await(ready -> {
                     transport.connect(node.ring().members().config(), node, linkFaults);
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
-                    settings = node.ring().members().config().describeSettings();
-                    node.gossip().onChange(_ -> logNewSettings());
+                    node.gossip().onChange(_ -> logNewRing());
                     node.gossip().onLeft(this::endProcess);
                     node.gossip().addresses().onMove(fileSource, this::follow);
                     node.store().startWarnings().forEach(warning -> LOG.warn("{}", warning));
                     node.ringChanges().setDrainMillis(drainMillis);
-                    node.ringChanges().setFileSource(fileSource);
-                    node.onFileDifference(NodeLifecycle::logFileDifference);
+                    node.ringChanges().fileMonitor().setSource(fileSource);
+                    node.ringChanges()
+                            .fileMonitor()
+                            .onLastingDifference(NodeLifecycle::logFileDifference);
+                    node.ringChanges()
+                            .fileMonitor()
+                            .onUnlistedMembers(text -> LOG.info("{}", text));
                     node.gossip().secondProcessAdvisor().onAdvice(advice -> LOG.warn("{}", advice));
                     node.onSetAside(notice -> LOG.warn("{}", notice));
                     node.problemMonitor()
@@ -94,11 +101,17 @@ public class NodeLifecycle implements SmartLifecycle {
         transport.move(moved);
     }
 
-    private void logNewSettings() {
-        String before = settings;
-        settings = node.ring().members().config().describeSettings();
-        if (!settings.equals(before)) {
-            LOG.info("The settings of the ring have changed from {} to {}.", before, settings);
+    private void logNewRing() {
+        ClusterConfig before = loggedRing;
+        loggedRing = node.ring().members().config();
+        if (!Set.copyOf(loggedRing.ids()).equals(Set.copyOf(before.ids()))) {
+            LOG.info("The members have changed from {} to {}.", before.ids(), loggedRing.ids());
+        }
+        if (!loggedRing.describeSettings().equals(before.describeSettings())) {
+            LOG.info(
+                    "The settings of the ring have changed from {} to {}.",
+                    before.describeSettings(),
+                    loggedRing.describeSettings());
         }
     }
 

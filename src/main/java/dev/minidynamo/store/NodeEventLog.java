@@ -70,10 +70,8 @@ public final class NodeEventLog {
     private Scheduler.Timer timer = () -> {};
     private long snapshotAtMillis;
     private boolean mayAnswer;
-    private String fileMessage = "";
     private long reportedSetAside;
     private Consumer<String> setAsideListener = _ -> {};
-    private Consumer<String> fileListener = _ -> {};
 
     NodeEventLog(NodeContext nodeContext, NodeParts parts, NodeProblemMonitor problemMonitor) {
         this.store = parts.store();
@@ -97,10 +95,6 @@ public final class NodeEventLog {
         setAsideListener = listener;
     }
 
-    void onFileDifference(Consumer<String> listener) {
-        fileListener = listener;
-    }
-
     private void add(String kind, String text) {
         if (events.size() == MAX_EVENTS) {
             events.remove();
@@ -115,6 +109,12 @@ public final class NodeEventLog {
         }
         failureDetector.onChange(this::peerChanged);
         hintManager.onLoss(this::hintLost);
+        ringChanges
+                .fileMonitor()
+                .onLastingDifference(text ->
+                        add(
+                                "nodes_file",
+                                text.isEmpty() ? "The cluster follows nodes.json." : text));
         problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
         timer = scheduler.every(PERIOD_MILLIS, this::poll);
     }
@@ -160,12 +160,6 @@ public final class NodeEventLog {
         AntiEntropyStatus repair = antiEntropy.status();
         problemMonitor.check(storage, hintStatus, repair);
 
-        String message = ringChanges.fileDifference();
-        if (!message.equals(fileMessage) && ringChanges.fileRefusal().isEmpty()) {
-            fileMessage = message;
-            fileListener.accept(message);
-            add("nodes_file", message.isEmpty() ? "nodes.json names the members." : message);
-        }
         lostHints.forEach((lost, hints) ->
                 add(
                         "hint_lost",

@@ -107,6 +107,9 @@ public final class StatusCommand extends AbstractRingCommand {
                 .flatMap(report -> IgnoredSettings.in(report.nodesFileDifference()).stream())
                 .distinct()
                 .forEach(ignored -> warnInResult(ignored.upgradeWarning()));
+        problems(reports.values(), NodeProblem.NODES_FILE).forEach(this::warnInResult);
+        problems(reports.values(), NodeProblem.RING_CHANGE).forEach(this::warnInResult);
+        fileDifferences(reports.values()).forEach(this::warnInResult);
         if (difference != null) {
             warnInResult("The versions differ: " + difference + ".");
         }
@@ -215,6 +218,21 @@ public final class StatusCommand extends AbstractRingCommand {
                 .filter(problem -> problem.subject().equals(subject))
                 .map(NodeProblem::text)
                 .distinct()
+                .toList();
+    }
+
+    /** Returns each difference between a file and the ring once, with the nodes that report it. */
+    private static List<String> fileDifferences(Collection<NodeReport> reports) {
+        Map<String, List<String>> nodes = new LinkedHashMap<>();
+        for (NodeReport report : reports) {
+            String difference = report.nodesFileDifference();
+            if (!difference.isEmpty() && IgnoredSettings.in(difference).isEmpty()) {
+                nodes.computeIfAbsent(difference, _ -> new ArrayList<>())
+                        .add(report.node().value());
+            }
+        }
+        return nodes.entrySet().stream()
+                .map(entry -> "On " + String.join(", ", entry.getValue()) + ": " + entry.getKey())
                 .toList();
     }
 

@@ -153,13 +153,14 @@ final class NodeHealthIndicators {
 
     /** Whether the node's {@code nodes.json} is one that the ring may follow, and what differs. */
     @Bean
-    HealthIndicator nodesFileHealthIndicator() {
+    HealthIndicator nodesFileHealthIndicator(Node node) {
         return fromSample(sample -> {
             String refusal = sample.status().nodesFileRefusal();
             if (!refusal.isEmpty()) {
                 return Health.down().withDetail("why", refusal).build();
             }
-            String difference = sample.status().nodesFileDifference();
+            String unlisted = node.ringChanges().fileMonitor().unlistedMembers();
+            String difference = (sample.status().nodesFileDifference() + " " + unlisted).strip();
             return difference.isEmpty()
                     ? Health.up().build()
                     : Health.up().withDetail("difference", difference).build();

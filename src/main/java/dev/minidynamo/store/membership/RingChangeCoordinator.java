@@ -63,11 +63,10 @@ public final class RingChangeCoordinator {
     private final Transport transport;
     private final FailureDetector failureDetector;
     private final Scheduler scheduler;
+    private final NodesFileMonitor fileMonitor;
 
     private Scheduler.Timer timer = () -> {};
     private boolean leading;
-
-    private NodesFileDifference.Source fileSource = NodesFileDifference.Source.DEFAULT;
 
     /** Why the last change that no operator has asked for was not made, or empty. */
     private String lastObjection = "";
@@ -96,6 +95,8 @@ public final class RingChangeCoordinator {
         this.transport = nodeContext.transport();
         this.failureDetector = nodeContext.failureDetector();
         this.scheduler = nodeContext.scheduler();
+        this.fileMonitor =
+                new NodesFileMonitor(nodeContext, nodesFile, () -> !fileRefusal().isEmpty());
     }
 
     /** Sets how long a leaving node at least stays a member, so that clients can move away. */
@@ -116,18 +117,8 @@ public final class RingChangeCoordinator {
         return nodesFile.refusal(members(), catchUp.formerMembers(), failureDetector::isUp);
     }
 
-    /**
-     * Returns sentences if {@code nodes.json} differs from the ring and is not refused; otherwise
-     * an empty string.
-     */
-    public String fileDifference() {
-        return fileRefusal().isEmpty()
-                ? NodesFileDifference.describe(nodesFile, fileSource, members())
-                : "";
-    }
-
-    public void setFileSource(NodesFileDifference.Source source) {
-        fileSource = source;
+    public NodesFileMonitor fileMonitor() {
+        return fileMonitor;
     }
 
     /**
@@ -164,6 +155,7 @@ public final class RingChangeCoordinator {
             lastObjection = "";
         }
         followFiles(current);
+        fileMonitor.tick();
     }
 
     private boolean mayLead(Membership next) {

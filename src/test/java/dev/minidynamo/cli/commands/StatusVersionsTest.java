@@ -45,6 +45,13 @@ class StatusVersionsTest extends CommandLineFixture {
     }
 
     @Test
+    void aDifferenceBetweenTheFileAndTheRingIsShown() throws IOException {
+        status("\"nodesFileDifference\": \"Restart n3 with this file.\",");
+
+        assertThat(out.toString()).containsOnlyOnce(": Restart n3 with this file.");
+    }
+
+    @Test
     void anIgnoredSettingThatTheUpgradeAppliesIsNamed() throws IOException {
         status(
                 "\"nodesFileDifference\": \"%s\","

@@ -368,7 +368,7 @@ public final class AddressPlan {
     }
 
     private static String healthOf(Machine machine) {
-        return machine.problems() + " " + machine.node().ringChanges().fileDifference();
+        return machine.problems() + " " + machine.node().ringChanges().fileMonitor().difference();
     }
 
     private boolean isSettled() {

@@ -301,7 +301,7 @@ final class AddressedMachines {
             advice.clear();
             connections.clear();
             connectToNewMembers(node.ring().members());
-            node.ringChanges().setFileSource(source);
+            node.ringChanges().fileMonitor().setSource(source);
             node.gossip().onChange(this::connectToNewMembers);
             node.gossip()
                     .addresses()

@@ -62,7 +62,7 @@ class ChangedAddressesTest {
         Machine newN3 = story.machineOf("n3");
         newN3.join(n1);
         String advice = "write " + newN3.address() + " into nodes.json as the address of n3";
-        assertThat(n1.node().ringChanges().fileDifference()).contains(advice);
+        assertThat(n1.node().ringChanges().fileMonitor().difference()).contains(advice);
         assertThat(n1.problems()).isEmpty();
 
         n1.restart();
@@ -72,7 +72,7 @@ class ChangedAddressesTest {
         n1.startWithFile(n1, n2, newN3);
         story.waitFor(seconds(10));
         assertThat(n1.problems()).isEmpty();
-        assertThat(n1.node().ringChanges().fileDifference()).isEmpty();
+        assertThat(n1.node().ringChanges().fileMonitor().difference()).isEmpty();
     }
 
     @Test

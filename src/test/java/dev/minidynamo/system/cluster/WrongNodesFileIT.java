@@ -30,7 +30,7 @@ class WrongNodesFileIT {
             cluster.await("the log says so", () -> cluster.log("n1").contains(difference));
             cluster.assertHealth("n1", health -> assertThat(health.body()).contains(difference));
             assertThat(cluster.json("n1", "/actuator/health/nodesFile").toString())
-                    .contains(difference, "\"UP\"");
+                    .contains(difference, "not in nodes.json: n2", "\"UP\"");
             assertThat(cluster.json("n1", "/debug/status").path("nodesFileDifference").asString())
                     .contains(difference);
         }

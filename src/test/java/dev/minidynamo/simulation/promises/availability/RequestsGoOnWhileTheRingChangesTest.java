@@ -196,7 +196,7 @@ class RequestsGoOnWhileTheRingChangesTest {
         story.giveFile(N1, nodesFile(N1, N2, N3, N4).withCarts());
         story.killFor(N1, millis(100));
         story.waitUntil(() -> story.isSettled(N1, N2, N3), seconds(20));
-        story.waitFor(seconds(5));
+        story.waitFor(seconds(22));
         assertThat(story.node(N1).ring().nodes()).hasSize(3);
         assertThat(story.node(N1).status().events())
                 .anyMatch(event -> event.text().startsWith("nodes.json names [n1, n2, n3, n4]"));

@@ -128,7 +128,7 @@ class AGrownClusterTakesNewSettingsTest {
         story.restartWith(FIRST, file(FIRST));
 
         assertThatNothingChanges();
-        assertThat(story.node(N1).ringChanges().fileDifference())
+        assertThat(story.node(N1).ringChanges().fileMonitor().difference())
                 .contains("n=3", "list exactly the members [n1, n2, n3, n4]");
     }
 
