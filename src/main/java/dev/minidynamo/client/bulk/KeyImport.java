@@ -156,6 +156,7 @@ public final class KeyImport {
             entry.fate = entry.request.values().isEmpty() ? Fate.EXPIRED : Fate.NOT_STORED;
         }
         readFirst(part);
+        refuseValuesThatWouldBeLost(part);
         write(part);
         checkThatAllValuesAreKept(part);
         int done = 0;
@@ -236,23 +237,38 @@ public final class KeyImport {
         }
     }
 
-    /** Only the answer for a cart has a context. */
+    /** Stops before an entry with several values whose key is known to keep only one. */
+    private void refuseValuesThatWouldBeLost(List<Entry> part) {
+        for (Entry entry : select(part, entry -> hasSeveralValues(entry, Fate.NOT_STORED))) {
+            if (!sender.mayBeCart(entry.request.key())) {
+                entry.failure = notACart(entry, "would keep only one");
+            }
+        }
+    }
+
+    /**
+     * Finds such a key afterwards if the server has not named its prefixes. Only the answer for a
+     * cart has a context.
+     */
     private void checkThatAllValuesAreKept(List<Entry> part) {
         read(
-                select(
-                        part,
-                        entry -> entry.fate == Fate.STORED && entry.request.values().size() > 1),
+                select(part, entry -> hasSeveralValues(entry, Fate.STORED)),
                 (entry, stored) -> {
                     if (stored.context().isEmpty()) {
-                        entry.failure =
-                                new ClientException(
-                                        ClientException.Kind.INVALID,
-                                        "this cluster keeps only the last of the key's "
-                                                + entry.request.values().size()
-                                                + " values; to keep all, add a prefix of the key to"
-                                                + " siblings in nodes.json");
+                        entry.failure = notACart(entry, "keeps only the last");
                     }
                 });
+    }
+
+    private static boolean hasSeveralValues(Entry entry, Fate fate) {
+        return entry.fate == fate && entry.request.values().size() > 1;
+    }
+
+    private static ClientException notACart(Entry entry, String effect) {
+        return new ClientException(
+                ClientException.Kind.INVALID,
+                "this cluster %s of the key's %d values; to keep all, add a prefix of the key to siblings in nodes.json"
+                        .formatted(effect, entry.request.values().size()));
     }
 
     private void count(List<Entry> entries) {

@@ -109,6 +109,20 @@ class ManyKeysTest {
         return store(lines, false, 1);
     }
 
+    @Test
+    void aFormerCartIsRefusedBeforeItIsOverwritten() throws IOException {
+        String formerCart =
+                "{\"key\":\"list/ann\",\"values\":[{\"value\":\"a\"},{\"value\":\"b\"}]}\n";
+
+        assertThatThrownBy(() -> store(lines("before", 1) + formerCart + lines("after", 1)))
+                .hasMessageStartingWith("stopped at line 2: this cluster would keep only one")
+                .hasMessageEndingWith("Stored before it: 1. Stored after it: 0.");
+        assertThat(node.replica.cells).hasSize(1);
+
+        store("{\"key\":\"list/ann\",\"value\":\"kept\"}\n");
+        assertThat(store(formerCart, /* onlyMissing= */ true, 1).alreadyThere()).isOne();
+    }
+
     private static String export() throws IOException {
         List<KeyLine> lines = new ArrayList<>();
         new KeyExport(client(1), KeyQuery.NONE).run(new byte[0], lines::add);
