@@ -14,12 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** {@code /debug/ring}: the ring as one node knows it, with the vnodes in clockwise order. */
+/**
+ * {@code /debug/ring}: the ring as one node knows it, with the vnodes in clockwise order.
+ *
+ * @param membersFromFile whether {@code nodes.json} still decides the members; false if the node
+ *     runs 1.5.0 or earlier
+ */
 @JsonIgnoreProperties(value = "vnodes", allowGetters = true) // a long list that no reader needs
 public record RingReport(
         String cluster,
         long epoch,
         @Nullable NodeId leaving,
+        @JsonProperty("members_from_file") boolean membersFromFile,
         String fingerprint,
         int n,
         int r,
@@ -43,6 +49,6 @@ public record RingReport(
         List<String> siblingPrefixes = siblings == null ? List.of() : siblings;
         ClusterConfig config =
                 new ClusterConfig(cluster, members, vnodesPerNode, n, r, w, siblingPrefixes);
-        return new Membership(epoch, config, leaving, false);
+        return new Membership(epoch, config, leaving, membersFromFile);
     }
 }

@@ -138,6 +138,7 @@ final class DebugController {
                         config.cluster(),
                         members.changes(),
                         members.leaving(),
+                        members.ofFiles(),
                         Long.toHexString(ring.fingerprint()),
                         config.n(),
                         config.r(),

@@ -136,11 +136,14 @@ final class RingController {
      * @param ids the names of the members, separated by commas; several only if {@code dead} is
      *     true
      * @param dead whether the members are down for good and cannot hand over their data
+     * @param temporarySince the epoch of the ring that the member has joined, if the member was
+     *     only temporary, and {@code nodes.json} decided the members of that ring
      */
     @DeleteMapping("/nodes/{ids}")
     MembersReport.Change remove(
             @PathVariable String ids,
             @RequestParam(defaultValue = "false") boolean dead,
+            @RequestParam(name = "temporary-since", required = false) @Nullable Long temporarySince,
             @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
         List<NodeId> members =
                 Stream.of(ids.split(",")).map(RingController::id).distinct().toList();
@@ -161,7 +164,8 @@ final class RingController {
                 current ->
                         dead
                                 ? current.without(members.toArray(NodeId[]::new))
-                                : current.leaving(members.getFirst()),
+                                : node.ringChanges()
+                                        .withLeaving(current, members.getFirst(), temporarySince),
                 dryRun);
     }
 

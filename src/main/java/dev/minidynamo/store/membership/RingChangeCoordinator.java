@@ -200,6 +200,25 @@ public final class RingChangeCoordinator {
     }
 
     /**
+     * Returns the next ring, in which a member is leaving.
+     *
+     * <p>After a temporary member has left, {@code nodes.json} decides the members again. This
+     * requires that its join was the only change since {@code temporarySince}, and that this node's
+     * file lists exactly the other members. So no file can undo any other join or removal.
+     *
+     * @param temporarySince the epoch of the ring that the member has joined, if the file decided
+     *     the members of that ring; otherwise null
+     */
+    public Membership withLeaving(
+            Membership current, NodeId member, @Nullable Long temporarySince) {
+        Membership next = current.leaving(member);
+        return next.ofFiles(
+                temporarySince != null
+                        && current.epoch() == temporarySince + 1
+                        && Set.copyOf(next.staying()).equals(Set.copyOf(nodesFile.file().ids())));
+    }
+
+    /**
      * Asks the leader of the change to make {@code next} the ring of the cluster.
      *
      * @param done receives an empty string once the change is made, or a sentence with the reason

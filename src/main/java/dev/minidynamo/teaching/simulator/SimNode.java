@@ -58,7 +58,7 @@ public final class SimNode {
     private long indexBytes = StoreOptions.UNLIMITED_INDEX_BYTES;
 
     private boolean newcomer;
-    private boolean gone;
+    boolean gone;
     private int file;
     private int ring;
     private boolean healed;

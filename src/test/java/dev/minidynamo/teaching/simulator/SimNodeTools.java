@@ -17,6 +17,12 @@ public final class SimNodeTools {
         return node.cluster.ring(node.ring()).preferenceList(key).isOwner(node.id);
     }
 
+    /** Starts a node that has left the ring again, with the folder that it has left behind. */
+    public static void startAfterLeave(SimNode node) {
+        node.gone = false;
+        node.boot();
+    }
+
     /** Whether any of its processes has ever been ready. */
     public static boolean wasEverReady(SimNode node) {
         return node.everReady;
