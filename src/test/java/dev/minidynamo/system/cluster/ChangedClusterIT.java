@@ -99,18 +99,48 @@ class ChangedClusterIT {
         assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
         press("nodes");
         awaitRing(ring -> ring.nodes().size() == 2);
-        press("nodes/n2/remove");
+        // Unlike the dashboard's button, this request ends the file's power over the members.
+        String n2 = url(1) + "/admin/ring/nodes/n2";
+        await().atMost(PATIENCE).until(() -> requests.send("DELETE", n2, null).statusCode() == 200);
         awaitRing(ring -> ring.nodes().size() == 1);
         // Until then, the name n2 is not free for a new node.
         await().atMost(PATIENCE).until(this::n2HasNotedThatItLeft);
 
         start("--config=none", "--port=" + port, "--nodes=2");
         awaitRing(ring -> ring.nodes().size() == 2);
+        assertThat(folder.read("start2.log"))
+                .contains("This start changes the cluster: n2 joins.")
+                .contains("At the next start with --nodes=2, N goes from 1 to 2");
 
         folder.write("nodes.json", new DefaultCluster(2, port).json().replace("cart/", "todo/"));
         start("--config=" + folder.path().resolve("nodes.json"), "--listen=127.0.0.1:" + port);
         awaitRing(ring -> ring.n() == 2 && ring.siblings().equals(List.of("todo/")));
         assertThat(requests.send("GET", url(2) + "/kv/lunch?r=2", null).body()).isEqualTo("soup");
         assertThat(folder.read("start3.log")).contains("The settings of the ring have changed");
+    }
+
+    @Test
+    void theFileStillAddsANodeAfterTheDashboardHasAddedAndRemovedOne() {
+        String[] flags = {
+            "--config=" + folder.path().resolve("nodes.json"), "--listen=127.0.0.1:" + port
+        };
+        folder.write("nodes.json", new DefaultCluster(1, port).json());
+        start(flags);
+        assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
+        press("nodes");
+        awaitRing(ring -> ring.nodes().size() == 2);
+        press("nodes/n2/remove");
+        awaitRing(ring -> ring.nodes().size() == 1);
+        await().atMost(PATIENCE).until(this::n2HasNotedThatItLeft);
+
+        folder.write("nodes.json", new DefaultCluster(2, port).json());
+        start(flags);
+
+        awaitRing(ring -> ring.nodes().size() == 2 && ring.n() == 2);
+        assertThat(requests.send("GET", url(2) + "/kv/lunch?r=2", null).body()).isEqualTo("soup");
+        assertThat(folder.read("start2.log"))
+                .contains("nodes.json changes the cluster: n2 joins, N goes from 1 to 2")
+                .contains("The members have changed from [n1] to [n1, n2].")
+                .doesNotContain("n2 is stopped");
     }
 }

@@ -3,6 +3,7 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
@@ -20,8 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A script starts the packed jar, with paths whose tilde no shell has replaced. */
+/** A script starts the packed jar in a folder of its own, as a user does. */
 class StartFromTheJarIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -93,6 +95,34 @@ class StartFromTheJarIT {
             node.destroyForcibly().waitFor();
         }
         assertThat(home.resolve("dynamo")).doesNotExist();
+    }
+
+    @Test
+    void aNodeThatIsRestartedGetsOnlyFlagsThatFitTheNewFile() throws Exception {
+        port =
+                Stream.generate(() -> RealFolder.freePorts(1).getFirst())
+                        .filter(first -> RealFolder.isFree(first + 1))
+                        .findFirst()
+                        .orElseThrow();
+        Path log = folder.resolve("log");
+        ProcessBuilder command = jar("--port=" + port, "--start-cache=false");
+        command.environment().put("DYNAMO_CLUSTER_SIZE", "1");
+        Process cluster = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            await().atMost(TIMEOUT).until(() -> Files.readString(log).contains("\" is up: "));
+            Files.writeString(folder.resolve("nodes.json"), new DefaultCluster(2, port).json());
+
+            cluster.children().forEach(ProcessHandle::destroyForcibly);
+
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            Files.readString(log)
+                                    .matches("(?s).*(n1 is up after.*){2}|.*conflicts.*"));
+            assertThat(log).content().doesNotContain("conflicts");
+        } finally {
+            cluster.destroy();
+            cluster.waitFor();
+        }
     }
 
     private ProcessBuilder jar(String... arguments) {
