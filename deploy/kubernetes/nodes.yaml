@@ -62,8 +62,11 @@ spec:
             - java
             - "@/app/java.options"
             - -XX:AOTCache=/app/start.aot
+            # The pod has no limit of processors, so Java would otherwise size its threads for the whole machine.
             - -XX:ActiveProcessorCount=2
+            # The other half of the memory is for Java itself, and for the cache of files.
             - -XX:MaxRAMPercentage=50
+            # With few processors, this collector is cheapest.
             - -XX:+UseSerialGC
             - -jar
             - /app/mini-dynamo.jar

@@ -39,7 +39,8 @@ void main(String[] arguments) throws Exception {
         Files.write(folder.resolve("all.classes"), classesOfCommands());
         run(
                 "-Xshare:dump",
-                "-XX:+AOTClassLinking",
+                "-XX:+AOTClassLinking", // saves linking the classes at each start, as in an AOT
+                                        // cache
                 "-XX:SharedClassListFile=all.classes",
                 "-XX:SharedArchiveFile=" + cache,
                 "-cp",

@@ -28,11 +28,6 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
     private static final Pattern PROPERTY =
             Pattern.compile("--([\\w-]+\\.[\\w.\\[\\]-]+)(=.*)?", Pattern.DOTALL);
 
-    /** Spring Boot's properties for log files, files of settings, and certificates. */
-    private static final Pattern PATH_PROPERTY =
-            Pattern.compile(
-                    "(--(?:logging|spring\\.config|(?:spring|server)\\.ssl)\\.(?![^=]*password)[^=]*=)(.*)");
-
     private static final List<String> PREFIXES =
             List.of("dynamo", "server", "spring", "logging", "management");
 
@@ -135,15 +130,9 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
         Stream<String> flagArguments =
                 values.entrySet().stream()
                         .map(flag -> "--dynamo." + flag.getKey() + "=" + flag.getValue());
-        Stream<String> others = properties.stream().map(CommandLineFlags::withHomeFolder);
-        return Stream.of(NO_DEBUG_ARGUMENTS.stream(), flagArguments, others)
+        return Stream.of(NO_DEBUG_ARGUMENTS.stream(), flagArguments, properties.stream())
                 .flatMap(arguments -> arguments)
                 .toArray(String[]::new);
-    }
-
-    private static String withHomeFolder(String property) {
-        Matcher path = PATH_PROPERTY.matcher(property);
-        return path.matches() ? path.group(1) + HomePath.expand(path.group(2)) : property;
     }
 
     /**
