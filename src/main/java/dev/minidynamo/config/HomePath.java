@@ -39,9 +39,9 @@ public final class HomePath {
                         path
                                 + " is not in your home folder, because the current folder has a"
                                 + " folder that is named ~. To change that, stop the programs that"
-                                + " use it, rename it with \"mv ./~ moved\", and move its content"
-                                + " into your home folder. Never write the name without ./, because"
-                                + " ~ alone means your home folder.");
+                                + " use it, rename it with \"mv ./~ moved\", and move what you need"
+                                + " from there into your home folder. Never type \"rm -r ~\", which"
+                                + " would delete your home folder.");
     }
 
     private static boolean beginsWithTilde(String path) {

@@ -56,6 +56,7 @@ public abstract class ServerProgram<S> {
     public final void run() {
         AtomicReference<S> startup = new AtomicReference<>();
         SpringApplication spring = new SpringApplication(sources);
+        HomePathProperties.addTo(spring);
         spring.addInitializers(context -> {
             if (!(context instanceof ServletWebServerApplicationContext web)) {
                 throw new CommandException(

@@ -48,7 +48,10 @@ final class SettingWarnings {
     /** Returns a warning for each setting that has no effect, or another one than it suggests. */
     static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
-        HomePath.warning(Stream.of(settings.dataDir(), settings.config(), settings.kvwal()))
+        HomePath.warning(
+                        Stream.concat(
+                                Stream.of(settings.dataDir(), settings.config(), settings.kvwal()),
+                                HomePathProperties.unexpanded(environment)))
                 .ifPresent(warnings::add);
         if (settings.kvwal() != null) {
             warnings.add(kvwalWarning(settings));

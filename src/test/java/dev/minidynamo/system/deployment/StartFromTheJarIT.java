@@ -48,12 +48,13 @@ class StartFromTheJarIT {
 
     @Test
     void theDashboardTakesAWriteOnceTheClusterIsUpAndATildeMeansTheHomeFolder() throws Exception {
+        Files.writeString(home.resolve("settings.yaml"), "logging.file.name: ~/dynamo.log");
         Path log = folder.resolve("log");
         Process cluster =
                 jar(
                                 "--config=~/one.json",
                                 "--data-dir=~/dynamo",
-                                "--logging.file.name=~/dynamo.log",
+                                "--spring.config.additional-location=file:~/settings.yaml",
                                 "--listen=127.0.0.1:" + port,
                                 "--start-cache=false")
                         .redirectErrorStream(true)
@@ -95,6 +96,10 @@ class StartFromTheJarIT {
             node.destroyForcibly().waitFor();
         }
         assertThat(home.resolve("dynamo")).doesNotExist();
+
+        Files.writeString(tilde.resolve("keys.jsonl"), "{\"key\": \"k\", \"value\": \"v\"}");
+        assertThat(RealProcess.run(jar("import", "--dry-run", "~/keys.jsonl"), TIMEOUT))
+                .contains("mv ./~ moved");
     }
 
     @Test
