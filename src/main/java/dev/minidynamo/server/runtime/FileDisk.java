@@ -205,7 +205,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     public DiskFile open(String path) throws IOException {
         Path file = resolve(path);
         requireSameDirectory();
-        return translating(() -> new OpenFile(file, channel(file, guard.newFileAttributes())));
+        return translating(() -> OpenFile.of(file, channel(file, guard.newFileAttributes())));
     }
 
     @Override
@@ -355,11 +355,16 @@ public final class FileDisk implements Disk, AutoCloseable {
         /** Null on Windows, where a file that is open cannot be replaced. */
         private final @Nullable ReplacedFileCheck replacement;
 
-        OpenFile(Path path, FileChannel channel) throws IOException {
+        OpenFile(Path path, FileChannel channel, @Nullable ReplacedFileCheck replacement) {
             this.path = path;
             this.channel = channel;
+            this.replacement = replacement;
+        }
+
+        static OpenFile of(Path path, FileChannel channel) throws IOException {
             try {
-                this.replacement = isPosix(path) ? ReplacedFileCheck.of(path, channel) : null;
+                return new OpenFile(
+                        path, channel, isPosix(path) ? ReplacedFileCheck.of(path, channel) : null);
             } catch (IOException e) {
                 channel.close();
                 throw e;

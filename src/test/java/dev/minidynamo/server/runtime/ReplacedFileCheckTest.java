@@ -1,11 +1,19 @@
 package dev.minidynamo.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.minidynamo.store.ports.DiskFile;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -56,18 +64,22 @@ class ReplacedFileCheckTest {
     private final FatFile file = new FatFile();
 
     @Test
-    void aFileMayGetAnotherNumberWheneverItGetsItsFirstByte() throws IOException {
-        ReplacedFileCheck check = new ReplacedFileCheck(file);
-        assertThat(check.isInPlace()).isTrue();
-        file.fill(7);
-        assertThat(check.isInPlace()).isTrue();
+    void aFileMayGetAnotherNumberWheneverItGetsItsFirstByte(@TempDir Path folder)
+            throws IOException {
+        Path path = Files.createFile(folder.resolve("log"));
+        FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
+        try (DiskFile open = new FileDisk.OpenFile(path, channel, new ReplacedFileCheck(file))) {
+            open.sync();
+            file.fill(7);
+            open.sync();
 
-        check.onEmptied();
-        file.fill(8);
-        assertThat(check.isInPlace()).isTrue();
+            open.truncate(0);
+            file.fill(8);
+            open.sync();
 
-        file.fill(9);
-        assertThat(check.isInPlace()).as("after a copy has replaced it").isFalse();
+            file.fill(9);
+            assertThatThrownBy(open::sync).hasMessageContaining("was deleted or replaced");
+        }
     }
 
     @Test
