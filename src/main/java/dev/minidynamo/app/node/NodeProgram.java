@@ -129,6 +129,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
     protected void started(Startup startup, ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
         StartupMembership membership = startup.membership();
+        Node node = context.getBean(Node.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddressResolver.of(context.getEnvironment());
             OpenPort port = context.getBean(PortCheck.class).port();
@@ -137,9 +138,15 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
                         "server.ssl applies only to clients. Before another node joins, replace it"
                                 + " by the setting tls.");
             }
-            LOG.info("Node {} is up: {}", settings.id(), port.url(listen.host()));
+            ClusterConfig config = node.gossip().sloppyConfig();
+            LOG.info(
+                    "Node {} is up: {} (N={}, R={}, W={})",
+                    settings.id(),
+                    port.url(listen.host()),
+                    config.n(),
+                    config.r(),
+                    config.w());
         }
-        Node node = context.getBean(Node.class);
         if (membership.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);
             ServerProcess process = context.getBean(ServerProcess.class);
