@@ -84,11 +84,6 @@ public class NodeLifecycle implements SmartLifecycle {
                             .onUnlistedMembers(text -> LOG.info("{}", text));
                     node.gossip().secondProcessAdvisor().onAdvice(advice -> LOG.warn("{}", advice));
                     node.onSetAside(notice -> LOG.warn("{}", notice));
-                    node.problemMonitor()
-                            .listen(
-                                    problem -> LOG.warn("{}", problem.text()),
-                                    problem ->
-                                            LOG.info("A problem is over: {}.", problem.subject()));
                     node.start();
                     outageLogTimer = OutageLog.start(node);
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));

@@ -115,7 +115,7 @@ public final class NodeEventLog {
                         add(
                                 "nodes_file",
                                 text.isEmpty() ? "The cluster follows nodes.json." : text));
-        problemMonitor.listen(problem -> add("problem", problem.text()), _ -> {});
+        problemMonitor.listen(problem -> add("problem", problem.text()));
         timer = scheduler.every(PERIOD_MILLIS, this::poll);
     }
 

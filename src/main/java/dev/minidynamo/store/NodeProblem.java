@@ -43,4 +43,34 @@ public record NodeProblem(String subject, String text) {
 
     /** The subject if a write to the disk does not end. */
     public static final String DISK_HANGS = "disk speed";
+
+    /** The subject if the snapshot of the index cannot be written. */
+    public static final String SNAPSHOT = "snapshot";
+
+    /** The subject if old values cannot be set aside. */
+    public static final String SETTING_ASIDE = "setting aside";
+
+    /** The subject if this node is not a member of the ring. */
+    public static final String MEMBERSHIP = "membership";
+
+    /** The subject if this node reaches too few nodes for a quorum. */
+    public static final String QUORUM = "quorum";
+
+    /** The subject if this node makes no progress in catching up. */
+    public static final String CATCHING_UP = "catching up";
+
+    /** The subject if copies cannot be handed over to their new owners. */
+    public static final String HANDOVER = "handover";
+
+    /** The subject if writes can fail, because no more hints can be stored. */
+    public static final String HINT_LIMIT = "hint limit";
+
+    /** With the name of a peer, the subject if that peer keeps a different ring. */
+    public static final String RING_OF = "ring of ";
+
+    /** With the name of a peer, the subject if the comparisons with that peer fail. */
+    public static final String ANTI_ENTROPY_WITH = "anti-entropy with ";
+
+    /** With the name of a peer, the subject if hints cannot be delivered to that peer. */
+    public static final String HINTS_FOR = "hints for ";
 }

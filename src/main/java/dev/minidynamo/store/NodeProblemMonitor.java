@@ -53,8 +53,7 @@ public final class NodeProblemMonitor {
     private final TombstoneReaper reaper;
     private final Clock clock;
 
-    private final List<Consumer<NodeProblem>> beginListeners = new ArrayList<>();
-    private final List<Consumer<NodeProblem>> endListeners = new ArrayList<>();
+    private final List<Consumer<NodeProblem>> listeners = new ArrayList<>();
 
     /** The failures at the last check, by subject. */
     private Map<String, Failure> failures = new LinkedHashMap<>();
@@ -84,10 +83,9 @@ public final class NodeProblemMonitor {
         this.clock = nodeContext.clock();
     }
 
-    /** Calls {@code began} once when a problem is found, and {@code ended} when it is over. */
-    public void listen(Consumer<NodeProblem> began, Consumer<NodeProblem> ended) {
-        beginListeners.add(began);
-        endListeners.add(ended);
+    /** Calls {@code listener} once when a problem is found. */
+    public void listen(Consumer<NodeProblem> listener) {
+        listeners.add(listener);
     }
 
     /** Returns the problems at the last check; causes come before their effects. */
@@ -105,17 +103,13 @@ public final class NodeProblemMonitor {
         checkCatchUp(repair);
         checkPeers(hints);
         checkHintLimits(hints);
-        notifyOfNew(earlier, failures, endListeners);
-        notifyOfNew(failures, earlier, beginListeners);
+        notifyOfNewProblems();
     }
 
-    private static void notifyOfNew(
-            Map<String, Failure> these,
-            Map<String, Failure> others,
-            List<Consumer<NodeProblem>> listeners) {
-        these.forEach((subject, failure) -> {
-            Failure other = others.get(subject);
-            if (failure.lasts && (other == null || !other.lasts)) {
+    private void notifyOfNewProblems() {
+        failures.forEach((subject, failure) -> {
+            Failure before = earlier.get(subject);
+            if (failure.lasts && (before == null || !before.lasts)) {
                 listeners.forEach(listener -> listener.accept(failure.problem));
             }
         });
@@ -141,7 +135,10 @@ public final class NodeProblemMonitor {
                             + SpaceAdvice.of(store, reaper).forDisk()
                             + ".");
         } else if (!snapshot.isEmpty()) {
-            add("snapshot", LONG_MILLIS, "The snapshot of the index fails (" + snapshot + ").");
+            add(
+                    NodeProblem.SNAPSHOT,
+                    LONG_MILLIS,
+                    "The snapshot of the index fails (" + snapshot + ").");
         }
         if (store.writingNanos() > SHORT_MILLIS * Clock.NANOS_PER_MILLI) {
             add(NodeProblem.DISK_HANGS, SHORT_MILLIS, "The disk does not finish a write.");
@@ -150,7 +147,7 @@ public final class NodeProblemMonitor {
         String notSetAside = store.setAside().failure();
         if (horizon.isBehind() && !notSetAside.isEmpty()) {
             add(
-                    "setting aside",
+                    NodeProblem.SETTING_ASIDE,
                     SHORT_MILLIS,
                     storage.setAside().values(),
                     "Old values cannot be set aside ("
@@ -179,7 +176,7 @@ public final class NodeProblemMonitor {
         if (!ring.contains(self)) {
             String why = ringChanges.objectionToJoin();
             String text = "This node is not a member of the ring" + (why.isEmpty() ? "" : ": ");
-            add("membership", LONG_MILLIS, text + why + ".");
+            add(NodeProblem.MEMBERSHIP, LONG_MILLIS, text + why + ".");
         } else if (up < needed) {
             String text =
                     "A quorum needs "
@@ -187,7 +184,7 @@ public final class NodeProblemMonitor {
                             + " nodes, and this node reaches "
                             + up
                             + ", counting itself.";
-            add("quorum", LONG_MILLIS, text);
+            add(NodeProblem.QUORUM, LONG_MILLIS, text);
         }
     }
 
@@ -227,7 +224,7 @@ public final class NodeProblemMonitor {
                             + ".");
         } else if (!repair.synchronised() || repair.partitionsToSynchronise() > 0) {
             add(
-                    "catching up",
+                    NodeProblem.CATCHING_UP,
                     LONG_MILLIS,
                     catchUp.progress(),
                     "This node makes no progress in catching up, and refuses "
@@ -236,7 +233,7 @@ public final class NodeProblemMonitor {
                             + ".");
         } else if (repair.strays() > 0) {
             add(
-                    "handover",
+                    NodeProblem.HANDOVER,
                     LONG_MILLIS + repair.intervalMillis(),
                     repair.straysHandedOver(),
                     "Copies that this node no longer owns cannot be handed over to their owners.");
@@ -249,10 +246,17 @@ public final class NodeProblemMonitor {
             String failure = antiEntropy.failureWith(peer);
             long theirRing = failureDetector.peer(peer).ringFingerprint();
             if (isUp(peer) && theirRing != 0 && theirRing != ring.fingerprint()) {
-                add("ring of " + peer, LONG_MILLIS, "The ring of " + peer + " stays different.");
+                add(
+                        NodeProblem.RING_OF + peer,
+                        LONG_MILLIS,
+                        "The ring of " + peer + " stays different.");
             } else if (!failure.isEmpty()) {
                 String text = "Anti-entropy with " + peer + " fails (" + failure + ").";
-                add("anti-entropy with " + peer, LONG_MILLIS, antiEntropy.pulledFrom(peer), text);
+                add(
+                        NodeProblem.ANTI_ENTROPY_WITH + peer,
+                        LONG_MILLIS,
+                        antiEntropy.pulledFrom(peer),
+                        text);
             }
         }
         for (HintStatus.Target target : hints.targets()) {
@@ -260,7 +264,7 @@ public final class NodeProblemMonitor {
             String why = target.lastProblem();
             if (target.count() > 0 && !why.isEmpty() && isUp(peer) && !hints.paused()) {
                 String text = "Hints cannot be delivered to " + peer + " (" + why + ").";
-                add("hints for " + peer, LONG_MILLIS, target.delivered(), text);
+                add(NodeProblem.HINTS_FOR + peer, LONG_MILLIS, target.delivered(), text);
             }
         }
     }
@@ -275,7 +279,7 @@ public final class NodeProblemMonitor {
                 && down.size() > config.n() - config.w()
                 && ring.nodes().size() > config.n()) {
             add(
-                    "hint limit",
+                    NodeProblem.HINT_LIMIT,
                     0,
                     "The hints for "
                             + full

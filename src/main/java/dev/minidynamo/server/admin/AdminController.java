@@ -23,6 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** {@code /admin}: commands to a node, for operators and scenarios. */
 @RestController
@@ -57,7 +58,16 @@ class AdminController {
 
     @PostMapping("/snapshot")
     Map<String, Object> snapshot() {
-        return Map.of("outcome", loopCaller.await(store.upkeep()::snapshot));
+        return Map.of("outcome", loopCaller.await(this::writeSnapshot));
+    }
+
+    /** Logs the outcome even if the snapshot takes longer than the request waits. */
+    private void writeSnapshot(Consumer<String> done) {
+        store.upkeep()
+                .snapshot(outcome -> {
+                    LOG.info("{}", outcome);
+                    done.accept(outcome);
+                });
     }
 
     @PostMapping("/compact")

@@ -1,216 +1,158 @@
 package dev.minidynamo.server.log;
 
+import dev.minidynamo.server.log.OutageSample.Counter;
+import dev.minidynamo.server.log.OutageSample.Peer;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus.Peer;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.storage.StoreStatus;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import java.util.HashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Logs what an operator needs after an outage: which peers were away, what became of their hints,
- * when this node caught up, and how many requests failed.
+ * Logs the story of an outage: which peers were away, what became of their hints, what this node
+ * replayed at its start, when it caught up, which copies were repaired, and how many requests
+ * failed.
  *
- * <p>It compares the node's status with what it has logged so far. So if a {@link LineLimiter}
- * holds a line back, a later line has the current state and the whole count.
+ * <p>Once a second, it compares the node's status with what it has logged so far. So a request
+ * costs nothing here. If a {@link LineLimiter} holds a line back, a later line has the current
+ * state and the whole count.
  */
 public final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
 
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** Three outages in a row are logged without delay. */
-    private static final int BURST_LINES = 6;
+    /** After such a gap between two samples, the peers may have considered this node down. */
+    private static final long OWN_PAUSE_MILLIS = 3_000;
 
-    /** Nodes that are started together do not report each other within this time. */
-    private static final long START_MILLIS = 30_000;
+    /** How long repairs are logged after an outage. Enough to type a demonstration by hand. */
+    private static final long RECOVERY_MILLIS = 600_000;
 
-    /** Nodes that are stopped together do not report each other within this time. */
-    private static final long STOP_MILLIS = 2_000;
-
-    private final BiConsumer<Level, String> log;
+    private final LogLines lines;
+    private final ProblemLines problems;
     private final Map<NodeId, PeerLines> peers = new HashMap<>();
+    private final Map<NodeId, HintLines> hints = new HashMap<>();
     private final Map<String, CounterLines> counters = new HashMap<>();
-    private final Condition catchingUp = new Condition();
-    private final Condition memoryFull = new Condition();
+    private final LoggedState catchingUp = new LoggedState();
+    private final LoggedState memoryFull = new LoggedState();
+    private @Nullable Long checkedMillis;
+    private long recoveredAtMillis = Long.MIN_VALUE;
 
     OutageLog(BiConsumer<Level, String> log) {
-        this.log = log;
+        this.lines = new LogLines(log);
+        this.problems = new ProblemLines(lines);
     }
 
     /**
-     * Logs the outages of a node until the timer is cancelled. Must be called on the event loop.
+     * Logs what the node has found on its disk, and then its outages until the timer is cancelled.
+     * Must be called on the event loop.
      */
     public static Scheduler.Timer start(Node node) {
         OutageLog outages = new OutageLog((level, line) -> LOG.atLevel(level).log("{}", line));
         Clock clock = node.environment().clock();
-        Runnable check =
-                () -> outages.check(OutageSample.of(node.status()), clock.monotonicMillis());
+        StoreStatus store = node.store().status();
+        outages.logReplay(store.start(), store.liveKeys(), clock.monotonicMillis());
+        Runnable check = () -> outages.check(OutageSample.of(node), clock.monotonicMillis());
         check.run();
         return node.environment().scheduler().every(PERIOD_MILLIS, check);
     }
 
+    void logReplay(StoreStatus.Start start, long keys, long nowMillis) {
+        if (!start.foundData()) {
+            return;
+        }
+        long records = start.recovery().records();
+        lines.write(
+                Level.INFO,
+                "%s %,d %s of the write-ahead log in %,d ms. Keys: %,d.",
+                start.snapshotKeys() == null ? "Replayed" : "Loaded a snapshot, and replayed",
+                records,
+                records == 1 ? "record" : "records",
+                start.millis(),
+                keys);
+        recoveredAtMillis = nowMillis + RECOVERY_MILLIS;
+    }
+
     void check(OutageSample sample, long nowMillis) {
-        peers.keySet().retainAll(sample.peers().stream().map(Peer::id).toList());
+        forgetFormerMembers(sample);
+        boolean outage = checkedMillis != null && nowMillis - checkedMillis >= OWN_PAUSE_MILLIS;
+        checkedMillis = nowMillis;
         for (Peer peer : sample.peers()) {
-            peers.computeIfAbsent(peer.id(), _ -> new PeerLines()).check(peer, nowMillis);
+            outage |=
+                    peers.computeIfAbsent(peer.id(), _ -> new PeerLines(lines))
+                            .check(peer, nowMillis);
         }
-        checkOwnState(sample, nowMillis);
-        Map<String, CounterLines> known = Map.copyOf(counters);
-        counters.clear(); // forgets those of former members
-        for (OutageSample.Counter counter : sample.counters()) {
-            CounterLines lines = known.getOrDefault(counter.subject(), new CounterLines());
-            counters.put(counter.subject(), lines);
-            lines.check(counter, nowMillis);
+        checkCatchUp(sample, nowMillis);
+        if (outage || catchingUp.holds()) {
+            recoveredAtMillis = nowMillis + RECOVERY_MILLIS;
+        }
+        boolean recovering = nowMillis < recoveredAtMillis;
+
+        problems.check(sample.problems(), nowMillis);
+        checkMemory(sample, nowMillis);
+        for (Peer peer : sample.peers()) {
+            hints.computeIfAbsent(peer.id(), _ -> new HintLines(lines))
+                    .check(peer, recovering, nowMillis);
+        }
+        for (Counter counter : sample.counters()) {
+            counters.computeIfAbsent(counter.subject(), _ -> new CounterLines(lines))
+                    .check(counter, recovering, nowMillis);
         }
     }
 
-    private void checkOwnState(OutageSample sample, long nowMillis) {
+    private void forgetFormerMembers(OutageSample sample) {
+        List<NodeId> members = sample.peers().stream().map(Peer::id).toList();
+        peers.keySet().retainAll(members);
+        hints.keySet().retainAll(members);
+        counters.keySet().retainAll(sample.counters().stream().map(Counter::subject).toList());
+    }
+
+    private void checkCatchUp(OutageSample sample, long nowMillis) {
         // The nodes of a new cluster wait for each other too, but have nothing to catch up with.
-        boolean behind = sample.catchingUp() && (sample.keys() > 0 || catchingUp.holds);
-        if (catchingUp.update(behind, nowMillis)) {
-            if (behind) {
-                write(Level.INFO, "This node catches up before its copies count in reads.");
-            } else {
-                write(
-                        Level.INFO,
-                        "This node has caught up enough to count in reads, after %s. Keys: %,d.",
-                        duration(catchingUp.lastedMillis),
-                        sample.keys());
-            }
+        boolean behind = sample.catchingUp() && (sample.keys() > 0 || catchingUp.holds());
+        if (!catchingUp.update(behind, nowMillis)) {
+            return;
         }
-        if (memoryFull.update(sample.refusesNewKeys(), nowMillis)) {
-            if (sample.refusesNewKeys()) {
-                write(
-                        Level.WARN,
-                        "This node refuses new keys, because its memory for keys is full.");
-            } else {
-                write(
-                        Level.INFO,
-                        "This node takes new keys again, after %s.",
-                        duration(memoryFull.lastedMillis));
-            }
+        String delay = catchingUp.delay(nowMillis);
+        if (behind) {
+            lines.write(
+                    Level.INFO, "This node catches up before its copies count in reads.%s", delay);
+        } else {
+            lines.write(
+                    Level.INFO,
+                    "This node has caught up enough to count in reads, after %s. Keys: %,d.%s",
+                    catchingUp.duration(),
+                    sample.keys(),
+                    delay);
         }
     }
 
-    @SuppressWarnings("AnnotateFormatMethod")
-    private void write(Level level, String format, Object... arguments) {
-        log.accept(level, String.format(Locale.ROOT, format, arguments));
-    }
-
-    private static String duration(long millis) {
-        long seconds = Math.max(1, Math.round(millis / 1000.0));
-        long minutes = seconds / 60;
-        if (minutes < 2) {
-            return seconds + " s";
+    private void checkMemory(OutageSample sample, long nowMillis) {
+        if (!memoryFull.update(sample.refusesNewKeys(), nowMillis)) {
+            return;
         }
-        return minutes < 60 ? minutes + " min" : minutes / 60 + " h " + minutes % 60 + " min";
-    }
-
-    /** A state of this node whose beginning and end are logged. */
-    private static final class Condition {
-        private final LineLimiter limiter = new LineLimiter(BURST_LINES);
-        private boolean holds;
-        private boolean logged;
-        private long beganMillis;
-        private long lastedMillis;
-
-        /** Records the state, and returns whether the caller has to log it. */
-        boolean update(boolean holdsNow, long nowMillis) {
-            if (holds) {
-                lastedMillis = nowMillis - beganMillis;
-            } else {
-                beganMillis = nowMillis;
-            }
-            holds = holdsNow;
-            if (logged == holds || !limiter.tryAcquire(nowMillis)) {
-                return false;
-            }
-            logged = holds;
-            return true;
-        }
-    }
-
-    /** What the log has said of a peer so far. */
-    private enum PeerPhase {
-        NOT_SEEN,
-        REACHABLE,
-        UNREACHABLE
-    }
-
-    private final class PeerLines {
-        private final LineLimiter limiter = new LineLimiter(BURST_LINES);
-        private PeerPhase phase = PeerPhase.NOT_SEEN;
-        private long loggedOutages;
-        private long silentMillis;
-
-        void check(Peer peer, long nowMillis) {
-            if (peer.liveness() == Liveness.DOWN) {
-                silentMillis = peer.silentMillis();
-                if (silentMillis >= (phase == PeerPhase.NOT_SEEN ? START_MILLIS : STOP_MILLIS)) {
-                    report(peer, PeerPhase.UNREACHABLE, nowMillis);
-                }
-            } else if (peer.liveness() == Liveness.UP) {
-                if (phase == PeerPhase.NOT_SEEN) {
-                    phase = PeerPhase.REACHABLE;
-                    loggedOutages = peer.timesDown();
-                }
-                report(peer, PeerPhase.REACHABLE, nowMillis);
-            }
-        }
-
-        private void report(Peer peer, PeerPhase current, long nowMillis) {
-            long outages = peer.timesDown() - loggedOutages;
-            if ((current == phase && outages <= 0) || !limiter.tryAcquire(nowMillis)) {
-                return;
-            }
-            String count = " Outages since the last line about it: " + outages + ".";
-            if (current == PeerPhase.UNREACHABLE) {
-                String why = peer.lastFailure().isEmpty() ? "" : " (" + peer.lastFailure() + ")";
-                write(
-                        Level.WARN,
-                        "%s has been unreachable for %s%s.%s",
-                        peer.id(),
-                        duration(silentMillis),
-                        why,
-                        outages > 1 ? count : "");
-            } else if (outages > 0) {
-                write(Level.WARN, "%s is reachable now.%s", peer.id(), count);
-            } else {
-                write(
-                        Level.INFO,
-                        "%s is reachable again, after %s.",
-                        peer.id(),
-                        duration(silentMillis));
-            }
-            phase = current;
-            loggedOutages = peer.timesDown();
-        }
-    }
-
-    private final class CounterLines {
-        private final LineLimiter limiter = new LineLimiter(1);
-        private long logged;
-
-        void check(OutageSample.Counter counter, long nowMillis) {
-            if (counter.total() > logged && !counter.underWay() && limiter.tryAcquire(nowMillis)) {
-                write(
-                        counter.level(),
-                        "%s: %,d%s.",
-                        counter.subject(),
-                        counter.total() - logged,
-                        logged > 0 ? " more" : "");
-                logged = counter.total();
-            }
+        String delay = memoryFull.delay(nowMillis);
+        if (sample.refusesNewKeys()) {
+            lines.write(
+                    Level.WARN,
+                    "This node refuses new keys, because its memory for keys is full.%s",
+                    delay);
+        } else {
+            lines.write(
+                    Level.INFO,
+                    "This node takes new keys again, after %s.%s",
+                    memoryFull.duration(),
+                    delay);
         }
     }
 }

@@ -1,15 +1,18 @@
 package dev.minidynamo.server.log;
 
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
-
-import org.slf4j.event.Level;
+import dev.minidynamo.store.model.NodeId;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a node's status that {@link OutageLog} reports.
@@ -17,11 +20,35 @@ import java.util.List;
  * @param catchingUp whether the node's replica refuses the reads of some or all keys
  */
 record OutageSample(
-        List<FailureDetectorStatus.Peer> peers,
+        List<Peer> peers,
         List<Counter> counters,
+        List<NodeProblem> problems,
         boolean catchingUp,
         boolean refusesNewKeys,
         long keys) {
+
+    /**
+     * A peer, and the hints that this node keeps for it.
+     *
+     * @param whyUnreachable why the last failed request has failed; may be empty
+     */
+    record Peer(
+            NodeId id,
+            Liveness liveness,
+            long silentMillis,
+            long timesDown,
+            String whyUnreachable,
+            long hints,
+            long hintsDelivered) {
+
+        /** Nodes that are stopped together do not report each other within this time. */
+        private static final long STOP_MILLIS = 2_000;
+
+        /** Whether the peer has been down for long enough to be worth a line. */
+        boolean isAway() {
+            return liveness == Liveness.DOWN && silentMillis >= STOP_MILLIS;
+        }
+    }
 
     /**
      * A counter whose increases are logged.
@@ -29,13 +56,27 @@ record OutageSample(
      * @param subject the beginning of the line, which also identifies the counter
      * @param underWay whether the counted work goes on, so that the line waits for its end
      */
-    record Counter(Level level, String subject, long total, boolean underWay) {
+    record Counter(Kind kind, String subject, long total, boolean underWay) {
+
+        enum Kind {
+            /** Each increase is a warning. */
+            FAILURES,
+            /** Work that only a node that lacks data has to do. */
+            CATCHING_UP,
+            /**
+             * Work that a healthy cluster does too, when a write is slow. It is logged only after
+             * an outage or a restart.
+             */
+            REPAIRS
+        }
+
         static Counter ofFailures(String subject, long total) {
-            return new Counter(Level.WARN, subject, total, false);
+            return new Counter(Kind.FAILURES, subject, total, false);
         }
     }
 
-    static OutageSample of(NodeStatus status) {
+    static OutageSample of(Node node) {
+        NodeStatus status = node.status();
         AntiEntropyStatus repair = status.antiEntropy();
         boolean catchingUp = !status.synchronised() || repair.partitionsToSynchronise() > 0;
         List<Counter> counters = new ArrayList<>(ofRequests(status.coordinator().modes()));
@@ -45,16 +86,44 @@ record OutageSample(
                         counters.addAll(ofHints(target, status.hints().overflowReason())));
         counters.add(
                 new Counter(
-                        Level.INFO,
+                        Counter.Kind.CATCHING_UP,
+                        "Copies received to catch up",
+                        node.catchUp().cellsGained(),
+                        catchingUp));
+        counters.add(
+                new Counter(
+                        Counter.Kind.REPAIRS,
+                        "Copies sent by read repair",
+                        status.coordinator().repairs(),
+                        false));
+        counters.add(
+                new Counter(
+                        Counter.Kind.REPAIRS,
                         "Copies fetched by anti-entropy",
                         repair.totalPulled(),
                         catchingUp || repair.pullingMany()));
         return new OutageSample(
-                status.failureDetector().peers(),
+                status.failureDetector().peers().stream()
+                        .map(peer -> peerOf(node, peer, status.hints()))
+                        .toList(),
                 counters,
+                status.problems(),
                 catchingUp,
                 status.store().refusesNewKeys(),
                 status.store().liveKeys());
+    }
+
+    private static Peer peerOf(Node node, FailureDetectorStatus.Peer peer, HintStatus allHints) {
+        Optional<HintStatus.Target> hints =
+                allHints.targets().stream().filter(of -> of.target().equals(peer.id())).findAny();
+        return new Peer(
+                peer.id(),
+                peer.liveness(),
+                peer.silentMillis(),
+                peer.timesDown(),
+                node.failureDetector().peer(peer.id()).lastFailureDetail(),
+                hints.map(HintStatus.Target::count).orElse(0L),
+                hints.map(HintStatus.Target::delivered).orElse(0L));
     }
 
     private static List<Counter> ofRequests(List<ModeStatus> modes) {
@@ -66,7 +135,8 @@ record OutageSample(
                         "Writes that were rejected",
                         modes.stream().mapToLong(ModeStatus::rejected).sum()),
                 Counter.ofFailures(
-                        "Writes that too few replicas acknowledged",
+                        "Writes that may or may not have taken effect (too few replicas responded,"
+                                + " or a conditional write was interrupted)",
                         modes.stream().mapToLong(ModeStatus::indeterminate).sum()),
                 Counter.ofFailures(
                         "Reads and lists that failed",
@@ -81,11 +151,6 @@ record OutageSample(
                 Counter.ofFailures(dropped + overflowReason, hints.overflowed()),
                 Counter.ofFailures(dropped + "they are too old", hints.expired()),
                 Counter.ofFailures(dropped + "it cannot read them", hints.setAside()),
-                Counter.ofFailures(dropped + "they are damaged", hints.damaged()),
-                new Counter(
-                        Level.INFO,
-                        "No hints for " + hints.target() + " are left. Delivered",
-                        hints.delivered(),
-                        hints.count() > 0));
+                Counter.ofFailures(dropped + "they are damaged", hints.damaged()));
     }
 }

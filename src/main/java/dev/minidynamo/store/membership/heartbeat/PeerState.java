@@ -51,6 +51,7 @@ public final class PeerState {
     private long changedNanos;
     private long timesDown;
     private String lastFailure = "";
+    private String lastFailureDetail = "";
 
     boolean mayAnswer;
     boolean full;
@@ -150,6 +151,11 @@ public final class PeerState {
         return refusals >= REFUSALS_MEAN_DOWN;
     }
 
+    /** Says in words why the last failed request has failed; may be empty. */
+    public String lastFailureDetail() {
+        return lastFailureDetail;
+    }
+
     /** Records that the peer has answered, whatever the answer was. */
     void recordAnswer(long nowNanos) {
         everAnswered = true;
@@ -184,6 +190,7 @@ public final class PeerState {
             return false;
         }
         lastFailure = failed.failure() + (failed.detail().isEmpty() ? "" : ": " + failed.detail());
+        lastFailureDetail = failed.detail();
         if (refused && (refusals == 0 || sentNanos - refusedNanos >= 0)) {
             refusals++;
             refusedNanos = nowNanos;

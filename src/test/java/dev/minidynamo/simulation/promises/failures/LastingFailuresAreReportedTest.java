@@ -46,7 +46,7 @@ class LastingFailuresAreReportedTest {
 
     private void listenTo(SimNode node) {
         if (node.index == N1) {
-            node.node().problemMonitor().listen(problem -> log.add(problem.subject()), _ -> {});
+            node.node().problemMonitor().listen(problem -> log.add(problem.subject()));
         }
     }
 
