@@ -1,13 +1,11 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
+import dev.minidynamo.server.http.ResponseJson;
 import dev.minidynamo.server.kv.KeyArgumentResolver;
 import dev.minidynamo.server.kv.KeyPathHandlerMapping;
 import dev.minidynamo.server.loop.AsyncResponseHandler;
-import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.web.ApiOptions;
 
@@ -30,39 +28,13 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-import tools.jackson.databind.annotation.JsonAppend;
-import tools.jackson.databind.cfg.ContextAttributes;
-import tools.jackson.databind.json.JsonMapper;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 
 /** Configures Spring MVC for the controllers of a node. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(MultipartProperties.class)
 class ApiConfiguration implements WebMvcConfigurer {
-
-    /**
-     * The JSON mapper of the API, which {@code spring.jackson.*} does not change. It adds the
-     * fields {@code lastPushed} and {@code restamped}, which are always 0 now, for clients that
-     * expect them.
-     */
-    private static final JsonMapper RESPONSE_MAPPER =
-            JsonMapping.MAPPER
-                    .rebuild()
-                    .addMixIn(AntiEntropyStatus.class, WithLastPushed.class)
-                    .addMixIn(CoordinatorStatus.class, WithRestamped.class)
-                    .defaultAttributes(
-                            ContextAttributes.getEmpty()
-                                    .withSharedAttributes(Map.of("lastPushed", 0, "restamped", 0)))
-                    .build();
-
-    @JsonAppend(attrs = @JsonAppend.Attr("lastPushed"))
-    private interface WithLastPushed {}
-
-    @JsonAppend(attrs = @JsonAppend.Attr("restamped"))
-    private interface WithRestamped {}
 
     private final Scheduler loop;
     private final LocalNodeRingView ringView;
@@ -93,7 +65,7 @@ class ApiConfiguration implements WebMvcConfigurer {
     public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
         converters
                 .withStringConverter(new StringHttpMessageConverter(StandardCharsets.UTF_8))
-                .withJsonConverter(new JacksonJsonHttpMessageConverter(RESPONSE_MAPPER));
+                .withJsonConverter(new JacksonJsonHttpMessageConverter(ResponseJson.MAPPER));
     }
 
     @Bean

@@ -6,6 +6,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RingReport;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ResponseJson;
 import dev.minidynamo.server.kv.ExplainResponseBuilder;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
@@ -20,13 +21,12 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.ring.Vnode;
-import dev.minidynamo.store.tombstones.TombstoneStatus;
 import dev.minidynamo.web.ApiOptions;
 import dev.minidynamo.web.ProblemException;
 import dev.minidynamo.web.RawRequest;
 import dev.minidynamo.web.UriKeyParser;
 
-import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,6 +34,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +45,7 @@ import java.util.Map;
 final class DebugController {
 
     private static final String EXPLAIN_PATH = "/debug/explain/";
+    private static final String PRETTY = "pretty";
 
     /** As long as a read waits by default; a slower replica is shown as unreachable. */
     private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
@@ -69,15 +71,31 @@ final class DebugController {
     }
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
-    private static <T> ResponseEntity<T> json(T answer) {
-        return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(answer);
+    private static ResponseEntity<byte[]> json(RawRequest request, Object answer) {
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .varyBy(HttpHeaders.ACCEPT)
+                .body(
+                        isForPerson(request)
+                                ? ResponseJson.indented(answer).getBytes(StandardCharsets.UTF_8)
+                                : ResponseJson.MAPPER.writeValueAsBytes(answer));
+    }
+
+    /** Whether the answer is to be indented. Without the parameter, only a browser's is. */
+    private static boolean isForPerson(RawRequest request) {
+        String pretty = request.query().text(PRETTY);
+        String accept = request.headers().get(HttpHeaders.ACCEPT);
+        return pretty == null
+                ? accept != null && accept.contains(MediaType.TEXT_HTML_VALUE)
+                : !pretty.equals("false");
     }
 
     @GetMapping("/status")
-    ResponseEntity<NodeReport> status() {
+    ResponseEntity<byte[]> status(RawRequest request) {
         NodeStatus status = loopCaller.call(node::status);
         File folder = settings.dataOf(status.node()).toFile();
         return json(
+                request,
                 new NodeReport(
                         status.node(),
                         status.cluster(),
@@ -104,36 +122,40 @@ final class DebugController {
     }
 
     @GetMapping("/hints")
-    ResponseEntity<Map<String, @Nullable Object>> hints() {
-        return json(DebugResponseBuilder.hints(loopCaller.call(() -> node.hints().status())));
+    ResponseEntity<byte[]> hints(RawRequest request) {
+        return json(
+                request, DebugResponseBuilder.hints(loopCaller.call(() -> node.hints().status())));
     }
 
     @GetMapping("/ae")
-    ResponseEntity<Map<String, @Nullable Object>> antiEntropy() {
+    ResponseEntity<byte[]> antiEntropy(RawRequest request) {
         return json(
+                request,
                 DebugResponseBuilder.antiEntropy(
                         loopCaller.call(() -> node.antiEntropy().status())));
     }
 
     @GetMapping("/persist")
-    ResponseEntity<Map<String, @Nullable Object>> persistence() {
+    ResponseEntity<byte[]> persistence(RawRequest request) {
         return json(
+                request,
                 DebugResponseBuilder.persistence(
-                        loopCaller.call(() -> node.store().status()), node.options()));
+                        loopCaller.call(() -> node.store().status()), node.options().store()));
     }
 
     @GetMapping("/tombstones")
-    ResponseEntity<TombstoneStatus> tombstones() {
-        return json(loopCaller.call(() -> node.reaper().status()));
+    ResponseEntity<byte[]> tombstones(RawRequest request) {
+        return json(request, loopCaller.call(() -> node.reaper().status()));
     }
 
     @GetMapping("/ring")
-    ResponseEntity<RingReport> ring() {
+    ResponseEntity<byte[]> ring(RawRequest request) {
         Ring ring = node.ring();
         Membership members = ring.members();
         ClusterConfig config = members.config();
         FailureDetectorStatus peers = loopCaller.call(node::status).failureDetector();
         return json(
+                request,
                 new RingReport(
                         config.cluster(),
                         members.changes(),
@@ -162,27 +184,28 @@ final class DebugController {
     }
 
     @GetMapping("/explain/**")
-    ResponseEntity<KeyReplicasReport> explain(RawRequest request) {
-        return explain(UriKeyParser.fromPath(request.path(), EXPLAIN_PATH));
+    ResponseEntity<byte[]> explain(RawRequest request) {
+        return explain(request, UriKeyParser.fromPath(request.path(), EXPLAIN_PATH));
     }
 
     @GetMapping("/explain")
-    ResponseEntity<KeyReplicasReport> explainParameter(RawRequest request) {
-        byte[] key = request.query().accept(List.of("key")).bytes("key");
+    ResponseEntity<byte[]> explainParameter(RawRequest request) {
+        byte[] key = request.query().accept(List.of("key", PRETTY)).bytes("key");
         if (key == null) {
             throw ProblemException.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");
         }
-        return explain(UriKeyParser.of(key));
+        return explain(request, UriKeyParser.of(key));
     }
 
-    private ResponseEntity<KeyReplicasReport> explain(Key key) {
+    private ResponseEntity<byte[]> explain(RawRequest request, Key key) {
         Map<NodeId, Reply> answers = askAll(new Request.Inspect(key));
         Map<NodeId, Reply> copies =
                 node.ring().keepsSiblings(key)
                         ? askAll(new Request.Read(key, null, false))
                         : Map.of();
         return json(
+                request,
                 new KeyReplicasReport(
                         ExplainResponseBuilder.placement(node.ring(), key),
                         new KeyReplicasReportBuilder(answers, copies).replicas()));

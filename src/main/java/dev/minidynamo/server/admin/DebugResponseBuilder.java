@@ -1,6 +1,5 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
@@ -32,6 +31,7 @@ final class DebugResponseBuilder {
         json.put("bytes", status.bytes());
         json.put("wal_bytes", status.logBytes());
         json.put("paused", status.paused());
+        json.put("enabled", !status.off());
         json.put("adopted", status.adopted());
         json.put("per_target", status.targets());
         return json;
@@ -62,13 +62,13 @@ final class DebugResponseBuilder {
         return json;
     }
 
-    static Map<String, @Nullable Object> persistence(StoreStatus status, NodeOptions options) {
+    static Map<String, @Nullable Object> persistence(StoreStatus status, StoreOptions options) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("kv_wal", "kv");
         json.put("kv_snapshot", "kv");
         json.put("wal_ops", status.log().appended());
         json.put("wal_bytes", status.log().bytes());
-        json.put("snapshot_tick", snapshotTick(options.store()));
+        json.put("snapshot_tick", snapshotTick(options));
         json.put("keys", status.liveKeys());
         json.put("tombstones", status.tombstones());
         json.put("expired", status.expired());
