@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -191,6 +192,17 @@ class KeyProxyIT {
             assertThat(client.answer().status()).isEqualTo(204);
         }
         assertThat(send(node, "GET", "/kv/chunks", TOKEN, "").text()).isEqualTo("ab");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/debug, */*", "/debug/hints?pretty, text/html", "/debug/explain/a/b, */*"})
+    void theDebugRoutesAreNotPassedOnButTheAnswerNamesTheNodes(String target, String accept) {
+        var answer = cluster.send("GET", cluster.dashboardUrl() + target, null, "Accept", accept);
+
+        assertThat(answer.statusCode()).isEqualTo(404);
+        assertThat(answer.body())
+                .contains("/debug/hints", "belong to the nodes")
+                .contains("n1 at " + cluster.url("n1"), "n2 at " + cluster.url("n2"));
     }
 
     @Test
