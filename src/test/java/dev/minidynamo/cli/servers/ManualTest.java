@@ -55,6 +55,7 @@ class ManualTest {
                         "emergencies.md",
                         "benchmarks.md",
                         "troubleshooting.md",
+                        "terminal.md",
                         "../README.md")) {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments =

@@ -52,7 +52,7 @@ final class ClusterLauncher {
     }
 
     /** Starts a node. */
-    RunningProgram startNode(String id, int port) {
+    RunningProgram startNode(String id, int port, List<String> flags) {
         List<String> arguments = new ArrayList<>();
         arguments.add("--id=" + id);
         arguments.add(joined.getOrDefault(id, "--config=" + folder.resolve("nodes.json")));
@@ -60,6 +60,7 @@ final class ClusterLauncher {
         arguments.add("--data-dir=" + data(id));
         arguments.add("--fault-injection=true");
         arguments.addAll(plan.flags);
+        arguments.addAll(flags);
         return start(id, upgraded.contains(id) ? null : plan.jar, arguments);
     }
 

@@ -389,7 +389,12 @@ public final class RealCluster implements AutoCloseable {
     }
 
     private void launch(String id) {
-        processes.put(id, launcher.startNode(id, port(id)));
+        launch(id, List.of());
+    }
+
+    /** Starts a node that has ended, with further flags for this start only. Does not wait. */
+    public void launch(String id, List<String> flags) {
+        processes.put(id, launcher.startNode(id, port(id), flags));
     }
 
     /** Starts the cluster by one command, and waits until its nodes and the dashboard answer. */
