@@ -121,7 +121,7 @@ fi
 
 # Added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one.
 # Maven's own search decides if it has been given other toolchains or another Java, or if this Java cannot run the file.
-finder="$(dirname "$script")/src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java"
+finder="$(dirname "$script")/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java"
 if [ -f "$finder" ]; then
   if jdk="$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 "$(native_path "$finder")" 2>/dev/null)"; then
     [ ! -d "$jdk" ] || export JAVA25_HOME="$jdk"

@@ -60,7 +60,7 @@
 $leftToMaven = (" $env:__MVNW_ARGS__ " -replace '"','') -cmatch ' -t|toolchains| -v | --version '
 $java = if ($env:JAVA_HOME) { "$env:JAVA_HOME/bin/java" } else { "java" }
 try {
-  $jdk = & $java "-XX:TieredStopAtLevel=1" "$scriptDir/src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java" 2>$null
+  $jdk = & $java "-XX:TieredStopAtLevel=1" "$scriptDir/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java" 2>$null
   if ($LASTEXITCODE -eq 2 -and !$leftToMaven -and !(Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")) {
     Write-Output $jdk "MVN_ERROR=no JDK"
     exit 1

@@ -3,9 +3,8 @@
  *
  * <p>Each package uses only those before it: {@code store}, {@code api}, {@code client}, {@code
  * importer}, {@code config}, {@code web}, {@code server}, {@code process}, {@code dashboard},
- * {@code teaching}, {@code app}, {@code cli}. The one exception is that {@code app} starts the JVMs
- * of nodes through {@code cli.launch}. Only {@code app} and {@code cli} use {@code server}, the
- * node.
+ * {@code teaching}, {@code app}, {@code cli}. Only {@code app} and {@code cli} use {@code server},
+ * the node.
  */
 @NullMarked
 package dev.minidynamo;

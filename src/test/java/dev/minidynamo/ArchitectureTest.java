@@ -4,7 +4,6 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -108,9 +107,7 @@ class ArchitectureTest {
     }
 
     private static DescribedPredicate<JavaClass> forbiddenTo(String layer) {
-        DescribedPredicate<JavaClass> later =
-                resideInAnyPackage(PackageRules.packages(PackageRules.after(layer)));
-        return layer.equals("app") ? later.and(resideOutsideOfPackage(PackageRules.LAUNCH)) : later;
+        return resideInAnyPackage(PackageRules.packages(PackageRules.after(layer)));
     }
 
     @Test

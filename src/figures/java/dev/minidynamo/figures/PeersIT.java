@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.cli.launch.CachedProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.figures.PeerLoad.Speed;
+import dev.minidynamo.process.jvm.CachedProgram;
 import dev.minidynamo.system.support.KeyFile;
 import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealFolder;

@@ -5,7 +5,7 @@ import static dev.minidynamo.figures.PeerProtocol.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.cli.launch.CachedProgram;
+import dev.minidynamo.process.jvm.CachedProgram;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.Medians;
 import dev.minidynamo.system.support.RealFolder;

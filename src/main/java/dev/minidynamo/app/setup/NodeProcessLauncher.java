@@ -1,7 +1,5 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.cli.launch.ClassCacheRecorder;
-import dev.minidynamo.cli.launch.NodeCommandLine;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.NodesFileWarnings;
@@ -14,6 +12,8 @@ import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.NodeStarter;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.process.ProcessSupervisor;
+import dev.minidynamo.process.jvm.ClassCacheBuilder;
+import dev.minidynamo.process.jvm.NodeCommandLine;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
@@ -121,7 +121,7 @@ public final class NodeProcessLauncher {
             }
         }
         if (settings.startCache()) {
-            ClassCacheRecorder.recordClassesLater();
+            ClassCacheBuilder.recordClassesLater();
         }
     }
 

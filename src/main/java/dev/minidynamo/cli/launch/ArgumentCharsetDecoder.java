@@ -2,6 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.OperatingSystem;
+import dev.minidynamo.process.jvm.WindowsArguments;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.process.jvm.JavaInstallations;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;

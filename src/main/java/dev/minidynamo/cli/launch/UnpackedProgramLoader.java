@@ -1,5 +1,8 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.process.jvm.ProgramClassPath;
+import dev.minidynamo.process.jvm.UnpackedProgramCache;
+
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -15,19 +18,13 @@ import java.util.jar.JarFile;
  * only if it finds this class there.
  */
 public final class UnpackedProgramLoader {
-    static final String APPLICATION = "dev.minidynamo.MiniDynamoApplication";
-
-    private static final String CLASS_PATH = "java.class.path";
-
-    /** The system property with the original class path, if this process runs from a copy. */
-    private static final String ORIGINAL = "original-class-path";
 
     private UnpackedProgramLoader() {}
 
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
         ClassLoader classes = UnpackedProgramLoader.class.getClassLoader();
         if (ProcessKind.of(args).isServer()) {
-            Path jar = UnpackedProgramCache.unpackedJar(classPath());
+            Path jar = UnpackedProgramCache.unpackedJar(ProgramClassPath.current());
             if (jar != null) {
                 UnpackedProgramCache.keep(jar);
                 classes = switchTo(jar);
@@ -35,25 +32,14 @@ public final class UnpackedProgramLoader {
             keepJarsOpen(classes);
         }
         Thread.currentThread().setContextClassLoader(classes);
-        Class.forName(APPLICATION, true, classes)
+        Class.forName(ProgramClassPath.APPLICATION, true, classes)
                 .getMethod("main", String[].class)
                 .invoke(null, (Object) args);
     }
 
-    /** Returns the class path with which this process was started. */
-    static String originalClassPath() {
-        return System.getProperty(ORIGINAL, System.getProperty(CLASS_PATH));
-    }
-
-    /** Returns the class path from which this process loads its classes. */
-    static String classPath() {
-        return System.getProperty(CLASS_PATH);
-    }
-
     /** Makes the unpacked jar the class path of this process, and returns its class loader. */
     private static ClassLoader switchTo(Path jar) throws IOException {
-        System.setProperty(ORIGINAL, classPath());
-        System.setProperty(CLASS_PATH, jar.toString()); // libraries read it
+        ProgramClassPath.switchTo(jar);
         // Spring Boot's URL handlers would still load classes from the original jar.
         System.clearProperty("java.protocol.handler.pkgs");
         URL.setURLStreamHandlerFactory(null);

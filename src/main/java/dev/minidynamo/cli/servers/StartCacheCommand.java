@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.servers;
 
-import dev.minidynamo.cli.launch.ClassCacheRecorder;
+import dev.minidynamo.process.jvm.ClassCacheBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ final class StartCacheCommand implements Runnable {
     public void run() {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try {
-            ClassCacheRecorder.recordProfiles(out::println);
+            ClassCacheBuilder.recordProfiles(out::println);
         } catch (IOException e) {
             out.println("Nothing was recorded, because " + e.getMessage() + ".");
         }

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.process.jvm.JavaInstallations;
 import dev.minidynamo.system.support.RealFolder;
 
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +73,7 @@ class LauncherIT {
         ProcessBuilder builder =
                 new ProcessBuilder(
                         oldJava.toString(),
-                        "src/main/java/dev/minidynamo/cli/launch/JavaInstallations.java");
+                        "src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java");
         builder.environment().put("JAVA_HOME", jdk.toString());
         launcher = builder.start();
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.system.support;
 
-import dev.minidynamo.cli.launch.CachedProgram;
+import dev.minidynamo.process.jvm.CachedProgram;
 
 import org.junit.jupiter.api.condition.OS;
 

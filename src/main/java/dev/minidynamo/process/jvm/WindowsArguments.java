@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import dev.minidynamo.config.CommandException;
 
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * Europe, "猫" then arrives as "?", and "ł" as "l". Java also replaces an argument with "?" or "*"
  * by the names of the files that it matches. Windows keeps the original command line in Unicode.
  */
-final class WindowsArguments {
+public final class WindowsArguments {
     /** The longest command line of Windows, in UTF-16. */
     private static final int MAX_LINE_BYTES = 2 * 32_768;
 
@@ -37,7 +37,7 @@ final class WindowsArguments {
 
     /** Returns the command line of this process, or null if Windows cannot be asked. */
     @SuppressWarnings("restricted") // the manifest of the jar allows native access
-    static @Nullable String commandLine() {
+    public static @Nullable String commandLine() {
         try {
             MemorySegment function =
                     SymbolLookup.libraryLookup("kernel32.dll", Arena.global())
@@ -60,7 +60,8 @@ final class WindowsArguments {
      * @param commandLine ends with the arguments; null if it is unknown
      * @throws CommandException if characters may be lost
      */
-    static String[] typed(@Nullable String commandLine, Charset codePage, String... arguments) {
+    public static String[] typed(
+            @Nullable String commandLine, Charset codePage, String... arguments) {
         if (commandLine == null) {
             requireNoQuestionMark(codePage, arguments);
             return arguments;
@@ -137,7 +138,7 @@ final class WindowsArguments {
     }
 
     /** Splits a command line by the rules of Microsoft's C library, which Java follows. */
-    static List<String> split(String commandLine) {
+    public static List<String> split(String commandLine) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean inQuotes = false;

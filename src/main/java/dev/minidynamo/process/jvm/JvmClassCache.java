@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import dev.minidynamo.process.JavaOptionVariables;
 
@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Java's cache for an unpacked jar: its loaded classes (JEP 483), and on request the profiles of
- * its methods (JEP 515). {@link ClassCacheRecorder} creates it.
+ * its methods (JEP 515). {@link ClassCacheBuilder} creates it.
  *
  * <p>Java does not always notice that the jars have changed (JDK-8377932). So the path of a cache
  * has the checksum of its program.
@@ -103,9 +103,9 @@ record JvmClassCache(Path jar, Path file) {
         List<String> arguments = new ArrayList<>(options());
         arguments.addAll(List.of("-XX:AOTMode=on", "-cp", jar.toString(), "-version"));
         ProcessBuilder java =
-                ClassCacheRecorder.java(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                ClassCacheBuilder.java(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         java.environment().putAll(variables);
-        return ClassCacheRecorder.succeeds(java, _ -> {});
+        return ClassCacheBuilder.succeeds(java, _ -> {});
     }
 
     /** Whether the cache exists with its checksum. Java may crash on a damaged one. */

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  */
 public final class JavaInstallations {
 
-    static final int NEEDED_JAVA = 25;
+    public static final int NEEDED_JAVA = 25;
 
     /** The exit status if there is no such Java. {@code mvnw} tells it from other failures. */
-    static final int NO_SUITABLE_JAVA = 2;
+    public static final int NO_SUITABLE_JAVA = 2;
 
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
     private static final Pattern TOOLCHAIN = Pattern.compile("<jdkHome>\\s*([^<]*?)\\s*<");
@@ -81,7 +81,7 @@ public final class JavaInstallations {
     }
 
     /** Returns the folder of a Java that is new enough and has a compiler. */
-    static Optional<Path> jdk() {
+    public static Optional<Path> jdk() {
         return firstNewEnough(all().filter(JavaInstallations::hasCompiler));
     }
 
@@ -90,7 +90,7 @@ public final class JavaInstallations {
     }
 
     /** Returns the lines for a user whose machine has no suitable Java. */
-    static String advice() {
+    public static String advice() {
         return advice(System.getProperty("os.name"));
     }
 
@@ -116,7 +116,7 @@ public final class JavaInstallations {
     }
 
     /** Returns the folders that may contain a Java installation, the current one first. */
-    static Stream<Path> all() {
+    public static Stream<Path> all() {
         return Stream.concat(
                 path(System.getProperty("java.home")),
                 candidates(System.getenv(), System.getProperty("user.home")));
@@ -159,12 +159,12 @@ public final class JavaInstallations {
                 : Arrays.stream(names).sorted().flatMap(name -> path(folder + "/" + name));
     }
 
-    static Optional<Path> firstNewEnough(Stream<Path> homes) {
+    public static Optional<Path> firstNewEnough(Stream<Path> homes) {
         return homes.filter(home -> version(home) >= NEEDED_JAVA).findFirst();
     }
 
     /** Returns the version of an installation, from its {@code release} file; 0 if it has none. */
-    static int version(Path home) {
+    public static int version(Path home) {
         Matcher version = VERSION.matcher(read(home.resolve("release")));
         return version.find() ? Integer.parseInt(version.group(1)) : 0;
     }

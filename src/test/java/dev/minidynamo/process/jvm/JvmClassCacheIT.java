@@ -1,9 +1,9 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.cli.launch.JvmClassCache.Content;
+import dev.minidynamo.process.jvm.JvmClassCache.Content;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
@@ -111,7 +111,7 @@ class JvmClassCacheIT {
         Pattern compilation = Pattern.compile("^  C dev/minidynamo/[\\w/]+/(\\w+)");
 
         Set<String> classes =
-                ClassCacheRecorder.java(arguments)
+                ClassCacheBuilder.java(arguments)
                         .start()
                         .inputReader()
                         .lines()
@@ -311,7 +311,7 @@ class JvmClassCacheIT {
     }
 
     private static boolean recordClasses(Path jar) throws IOException {
-        return new ClassCacheRecorder(List.of(), Content.CLASSES, _ -> {})
+        return new ClassCacheBuilder(List.of(), Content.CLASSES, _ -> {})
                 .recordIfMissing(jar, _ -> {});
     }
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import dev.minidynamo.system.support.RealProcess;
 
@@ -28,7 +28,7 @@ public final class CachedProgram {
         if (options == null) {
             String packed = RealProcess.jar().toString();
             try {
-                new ClassCacheRecorder(List.of(), JvmClassCache.Content.PROFILES, _ -> {})
+                new ClassCacheBuilder(List.of(), JvmClassCache.Content.PROFILES, _ -> {})
                         .recordIfMissing(unpack(packed), _ -> {});
             } catch (IOException e) {
                 throw new UncheckedIOException("The start cache was not created.", e);

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import com.sun.management.OperatingSystemMXBean;
 
@@ -69,10 +69,7 @@ public final class NodeCommandLine {
         OPTIONS.stream()
                 .filter(option -> INHERITED.matcher(option).lookingAt())
                 .forEach(command::add);
-        command.addAll(
-                program(
-                        UnpackedProgramLoader.originalClassPath(),
-                        UnpackedProgramLoader.classPath()));
+        command.addAll(program(ProgramClassPath.original(), ProgramClassPath.current()));
         command.addAll(quoted(arguments, OperatingSystem.CURRENT));
         return command;
     }
@@ -88,7 +85,7 @@ public final class NodeCommandLine {
 
     /** Returns the jar from which a node was started last, or null if that was no unpacked copy. */
     static @Nullable Path lastUnpackedJar() {
-        return LAST_COMPLETE.get(UnpackedProgramLoader.originalClassPath());
+        return LAST_COMPLETE.get(ProgramClassPath.original());
     }
 
     /** Whether this process was started with a cache, as in the image. Its nodes inherit that. */
@@ -146,7 +143,7 @@ public final class NodeCommandLine {
     private static List<String> withoutCache(String classPath) {
         return isJar(classPath)
                 ? List.of("-jar", classPath)
-                : List.of("-cp", classPath, UnpackedProgramLoader.class.getName());
+                : List.of("-cp", classPath, ProgramClassPath.LOADER);
     }
 
     private static boolean isJar(String classPath) {

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * never change, so processes share it without a lock. The time of a folder says when it was last
  * used; running servers renew it.
  */
-record UnpackedProgramCache(Path root) {
+public record UnpackedProgramCache(Path root) {
 
     /** So many of the folders that were used last stay, however old they are. */
     static final int MIN_FOLDERS_KEPT = 3;
@@ -47,7 +47,7 @@ record UnpackedProgramCache(Path root) {
      * Returns null if the program is a plain jar already, if it is incomplete or cannot be read, or
      * if there is no place for it.
      */
-    static @Nullable Path unpackedJar(String classPath) {
+    public static @Nullable Path unpackedJar(String classPath) {
         try (ProgramUnpacker unpacker = ProgramUnpacker.read(classPath)) {
             return unpacker == null || !unpacker.hasMainClasses()
                     ? null
@@ -158,7 +158,7 @@ record UnpackedProgramCache(Path root) {
     }
 
     /** Keeps the folder of an unpacked jar from being deleted while this process runs. */
-    static synchronized void keep(Path jar) {
+    public static synchronized void keep(Path jar) {
         if (IN_USE.isEmpty()) {
             var _ =
                     Executors.newSingleThreadScheduledExecutor(

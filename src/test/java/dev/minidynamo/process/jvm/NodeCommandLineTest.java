@@ -1,7 +1,8 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.cli.launch.UnpackedProgramLoader;
 import dev.minidynamo.config.OperatingSystem;
 
 import org.junit.jupiter.api.Test;

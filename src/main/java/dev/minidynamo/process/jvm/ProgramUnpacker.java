@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
@@ -125,7 +125,7 @@ final class ProgramUnpacker implements Closeable {
     private static ProgramUnpacker ofClassPath(List<Path> entries) throws IOException {
         ProgramUnpacker files = new ProgramUnpacker(null);
         files.attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        files.attributes.put(Attributes.Name.MAIN_CLASS, UnpackedProgramLoader.class.getName());
+        files.attributes.put(Attributes.Name.MAIN_CLASS, ProgramClassPath.LOADER);
         for (Path entry : entries) {
             if (Files.isDirectory(entry)) {
                 files.addFolder(entry);
@@ -177,7 +177,7 @@ final class ProgramUnpacker implements Closeable {
 
     /** Whether the classes that start the program are there. A build deletes them first. */
     boolean hasMainClasses() {
-        return Stream.of(UnpackedProgramLoader.class.getName(), UnpackedProgramLoader.APPLICATION)
+        return Stream.of(ProgramClassPath.LOADER, ProgramClassPath.APPLICATION)
                 .allMatch(name -> classes.containsKey(name.replace('.', '/') + ".class"));
     }
 

@@ -1,4 +1,4 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import dev.minidynamo.config.OperatingSystem;
 

@@ -1,9 +1,9 @@
-package dev.minidynamo.cli.launch;
+package dev.minidynamo.process.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.cli.launch.JvmClassCache.Content;
+import dev.minidynamo.process.jvm.JvmClassCache.Content;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** What happens before a training. {@code JvmClassCacheIT} has the trainings themselves. */
-class ClassCacheRecorderTest {
+class ClassCacheBuilderTest {
 
     @TempDir Path folder;
 
@@ -25,7 +25,7 @@ class ClassCacheRecorderTest {
     @DisabledOnOs(OS.WINDOWS)
     void withoutRoomNothingIsRecordedButAnInterruptedTrainingIsDeleted() throws IOException {
         Files.createDirectories(folder.resolve("training/data"));
-        ClassCacheRecorder recorder = new ClassCacheRecorder(List.of(), Content.CLASSES, _ -> {});
+        ClassCacheBuilder recorder = new ClassCacheBuilder(List.of(), Content.CLASSES, _ -> {});
 
         assertThatThrownBy(() -> recorder.recordIfMissing(folder.resolve("missing.jar"), _ -> {}))
                 .isInstanceOf(TrainingRoom.TooSmallException.class);
