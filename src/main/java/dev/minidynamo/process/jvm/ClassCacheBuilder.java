@@ -96,7 +96,7 @@ public final class ClassCacheBuilder {
         try {
             new ClassCacheBuilder(OsProcessOperations.backgroundPrefix(), Content.CLASSES, _ -> {})
                     .recordIfMissing(jar, ClassCacheBuilder::announce);
-        } catch (TrainingRoom.TooSmallException e) {
+        } catch (FreeDiskAndMemory.TooSmallException e) {
             LOG.info("No class cache is recorded, because {}.", e.getMessage());
         } catch (IOException e) {
             LOG.debug("The class cache was not created.", e); // also if the cluster stops early
@@ -155,7 +155,7 @@ public final class ClassCacheBuilder {
                     return false;
                 }
             }
-            TrainingRoom.beside(jar).require();
+            FreeDiskAndMemory.beside(jar).requireEnoughForTraining();
             announcement.accept(wanted.file());
             record(wanted);
             JvmClassCache.deleteObsolete(jar);

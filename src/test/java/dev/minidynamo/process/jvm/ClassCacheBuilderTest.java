@@ -28,7 +28,7 @@ class ClassCacheBuilderTest {
         ClassCacheBuilder recorder = new ClassCacheBuilder(List.of(), Content.CLASSES, _ -> {});
 
         assertThatThrownBy(() -> recorder.recordIfMissing(folder.resolve("missing.jar"), _ -> {}))
-                .isInstanceOf(TrainingRoom.TooSmallException.class);
+                .isInstanceOf(FreeDiskAndMemory.TooSmallException.class);
 
         assertThat(folder.resolve("training")).doesNotExist();
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-class TrainingRoomTest {
+class FreeDiskAndMemoryTest {
 
     private static final long GIB = 1L << 30;
 
@@ -19,18 +19,23 @@ class TrainingRoomTest {
 
     @Test
     void aTrainingNeedsAGibibyteOfDiskSpaceAndOfMemory() {
-        assertThatCode(new TrainingRoom(GIB, GIB)::require).doesNotThrowAnyException();
-        assertThatThrownBy(new TrainingRoom(GIB - 1, GIB)::require).hasMessageEndingWith("space");
-        assertThatThrownBy(new TrainingRoom(GIB, GIB - 1)::require).hasMessageEndingWith("memory");
+        assertThatCode(new FreeDiskAndMemory(GIB, GIB)::requireEnoughForTraining)
+                .doesNotThrowAnyException();
+        assertThatThrownBy(new FreeDiskAndMemory(GIB - 1, GIB)::requireEnoughForTraining)
+                .hasMessageEndingWith("space");
+        assertThatThrownBy(new FreeDiskAndMemory(GIB, GIB - 1)::requireEnoughForTraining)
+                .hasMessageEndingWith("memory");
     }
 
     @Test
     void theCacheOfFilesCountsAsFreeMemory() {
-        assertThat(TrainingRoom.availableOnLinux(MEMINFO, 8 * GIB, 100 << 20)).isEqualTo(4 * GIB);
+        assertThat(FreeDiskAndMemory.availableOnLinux(MEMINFO, 8 * GIB, 100 << 20))
+                .isEqualTo(4 * GIB);
     }
 
     @Test
     void theLimitOfAContainerCounts() {
-        assertThat(TrainingRoom.availableOnLinux(MEMINFO, GIB, 100 << 20)).isEqualTo(100 << 20);
+        assertThat(FreeDiskAndMemory.availableOnLinux(MEMINFO, GIB, 100 << 20))
+                .isEqualTo(100 << 20);
     }
 }

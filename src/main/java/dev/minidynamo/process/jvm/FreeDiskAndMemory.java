@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The free disk space and memory, which a training must not take from the real nodes. */
-record TrainingRoom(long diskBytes, long memoryBytes) {
+record FreeDiskAndMemory(long diskBytes, long memoryBytes) {
 
     /** A training takes about half of this, of both the disk and the memory. */
     private static final long MIN_FREE_BYTES = 1L << 30;
@@ -24,7 +24,7 @@ record TrainingRoom(long diskBytes, long memoryBytes) {
         }
     }
 
-    static TrainingRoom beside(Path jar) throws IOException {
+    static FreeDiskAndMemory beside(Path jar) throws IOException {
         OperatingSystemMXBean system =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long total = system.getTotalMemorySize();
@@ -35,7 +35,7 @@ record TrainingRoom(long diskBytes, long memoryBytes) {
         } else if (OperatingSystem.CURRENT == OperatingSystem.MACOS) {
             free = total; // macOS reports almost no memory as free, and swaps rather than kills
         }
-        return new TrainingRoom(jar.toFile().getUsableSpace(), free);
+        return new FreeDiskAndMemory(jar.toFile().getUsableSpace(), free);
     }
 
     /**
@@ -53,7 +53,7 @@ record TrainingRoom(long diskBytes, long memoryBytes) {
         return line.find() ? Long.parseLong(line.group(1)) << 10 : otherwise;
     }
 
-    void require() throws TooSmallException {
+    void requireEnoughForTraining() throws TooSmallException {
         if (diskBytes < MIN_FREE_BYTES) {
             throw new TooSmallException("disk space");
         }
