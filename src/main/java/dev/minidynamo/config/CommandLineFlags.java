@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,9 +29,6 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
 
     private static final List<String> PREFIXES =
             List.of("dynamo", "server", "spring", "logging", "management");
-
-    /** The flags whose value is a list with commas. */
-    private static final Set<String> LIST_FLAGS = Set.of("hosts", "join", "origins");
 
     /**
      * The arguments that keep Spring Boot from reacting to the environment variable {@code
@@ -79,12 +75,18 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
         }
         for (String name : values.keySet()) {
             // Spring would join the two values with a comma, which is right only for lists.
-            if (!LIST_FLAGS.contains(name) && hasProperty(others, name)) {
+            if (!isList(name) && hasProperty(others, name)) {
                 throw new CommandException(
                         "%s is given twice, as --%1$s and as --dynamo.%1$s.".formatted(name));
             }
         }
         return new CommandLineFlags(values, List.copyOf(others));
+    }
+
+    private static boolean isList(String name) {
+        return ServerFlag.ofProperty(name)
+                .filter(flag -> flag.kind() == ServerFlag.Kind.LIST)
+                .isPresent();
     }
 
     /**
@@ -135,23 +137,25 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
                 .toArray(String[]::new);
     }
 
-    /**
-     * Returns the flags of a child process, as arguments for a command line: all flags except
-     * {@code names} and the properties of this process's web servers.
-     */
-    public List<String> without(Set<String> names) {
+    /** Returns the flags that the nodes of this process inherit, as arguments of a command line. */
+    public List<String> inherited() {
         Stream<String> flagArguments =
                 values.entrySet().stream()
-                        .filter(flag -> !names.contains(flag.getKey()))
+                        .filter(flag -> isInherited(flag.getKey()))
                         .map(flag -> "--" + flag.getKey() + "=" + flag.getValue());
-        Stream<String> others = properties.stream().filter(property -> isShared(property, names));
+        Stream<String> others =
+                properties.stream()
+                        .filter(property ->
+                                isInherited(property.replaceFirst("=.*", "").substring(2)));
         return Stream.concat(flagArguments, others).toList();
     }
 
-    private static boolean isShared(String property, Set<String> names) {
-        String name = property.replaceFirst("=.*", "").substring(2);
+    /** The properties of this process's own web servers are never inherited. */
+    private static boolean isInherited(String name) {
         return !name.startsWith("server.")
                 && !name.startsWith("management.server.")
-                && !names.contains(name.replaceFirst("^dynamo\\.", ""));
+                && ServerFlag.ofProperty(name.replaceFirst("^dynamo\\.", ""))
+                        .filter(flag -> flag.children() == ServerFlag.Children.OWN)
+                        .isEmpty();
     }
 }

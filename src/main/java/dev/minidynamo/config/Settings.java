@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The settings from flags, the environment and application.yaml, which {@link FlagDefinitions} and
+ * The settings from flags, the environment and application.yaml, which {@link ServerFlag} and
  * docs/cli.md explain. {@link SettingsBinder} creates them.
  *
  * @param id the node to run, by its id in nodes.json; without it, the whole cluster runs

@@ -39,12 +39,6 @@ public final class SettingsBinder {
     static final String PREFIX = "dynamo";
 
     /**
-     * The short flag names of settings whose flag has two names. Error messages use the short name.
-     */
-    private static final Map<String, String> SHORT_FLAG_NAMES =
-            Map.of("cluster-size", "nodes", "first-port", "port");
-
-    /**
      * Spring's names for the two sources that users type: flags and environment variables. In their
      * values, {@code ${NAME}} is plain text. In a file, the value of {@code NAME} replaces it.
      */
@@ -159,7 +153,10 @@ public final class SettingsBinder {
 
     private static RuntimeException explained(BindException failure) {
         String property = failure.getName().toString().replaceFirst(PREFIX + "\\.?", "");
-        String name = SHORT_FLAG_NAMES.getOrDefault(property, property);
+        String name =
+                ServerFlag.ofProperty(property)
+                        .map(flag -> flag.names().getFirst())
+                        .orElse(property);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConversionFailedException e && e.getCause() != null) {
                 String accepted = String.valueOf(e.getCause().getMessage());

@@ -40,7 +40,7 @@ class CommandLineFlagsTest {
     @Test
     void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
         CommandSpec spec = CommandSpec.create();
-        new FlagDefinitions(spec).addClusterFlags();
+        FlagOptions.addTo(spec, ServerFlag.Command.MAIN);
         CommandLine line = new CommandLine(spec).setUnmatchedArgumentsAllowed(true);
 
         List<String> others =

@@ -9,18 +9,9 @@ import dev.minidynamo.store.model.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Builds the arguments of a node that this process starts, from the flags of this process. */
 public record NodeArguments(CommandLineFlags flags, Settings settings) {
-
-    /**
-     * The flags of this process that its child processes do not inherit. Each child gets its own
-     * value, or has no use for the flag.
-     */
-    private static final String NOT_PASSED_ON =
-            "id node config cluster-size first-port join listen data-dir heap fault-injection"
-                    + " read-only";
 
     /**
      * Returns the description of a child process.
@@ -46,7 +37,7 @@ public record NodeArguments(CommandLineFlags flags, Settings settings) {
         if (settings.insecure() && !flags.has("insecure")) { // it may be a default of the image
             arguments.add("--insecure=true");
         }
-        arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
+        arguments.addAll(flags.inherited());
         return new NodeLaunchSpec(id, address, arguments, settings.drain());
     }
 }

@@ -20,7 +20,8 @@ import dev.minidynamo.client.TimeLimitedHttpClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.DurationParser;
-import dev.minidynamo.config.FlagDefinitions;
+import dev.minidynamo.config.FlagOptions;
+import dev.minidynamo.config.ServerFlag;
 import dev.minidynamo.process.NonBlockingStdout;
 
 import picocli.AutoComplete;
@@ -137,7 +138,7 @@ public final class MainCommand extends AbstractServerCommand {
     public static CommandLine commandLine(String... args) {
         CommandLine line = new CommandLine(new MainCommand());
         commandsFor(args).forEach(line::addSubcommand);
-        new FlagDefinitions(line.getCommandSpec()).addClusterFlags();
+        FlagOptions.addTo(line.getCommandSpec(), ServerFlag.Command.MAIN);
         line.getSubcommands().values().forEach(MainCommand::complete);
         CommandErrorPrinter errorPrinter = new CommandErrorPrinter();
         line.setParameterExceptionHandler(errorPrinter);
@@ -179,9 +180,9 @@ public final class MainCommand extends AbstractServerCommand {
     private static void complete(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         switch (spec.name()) {
-            case "agent" -> new FlagDefinitions(spec).addAgentFlags();
-            case "console" -> new FlagDefinitions(spec).addDashboardFlags();
-            case "simulate" -> new FlagDefinitions(spec).addLessonsFlags();
+            case "agent" -> FlagOptions.addTo(spec, ServerFlag.Command.AGENT);
+            case "console" -> FlagOptions.addTo(spec, ServerFlag.Command.CONSOLE);
+            case "simulate" -> FlagOptions.addTo(spec, ServerFlag.Command.SIMULATE);
             case "generate-completion" ->
                     spec.usageMessage().description("Print a completion script for bash and zsh.");
             default -> {}
