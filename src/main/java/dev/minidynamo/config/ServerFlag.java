@@ -73,8 +73,8 @@ public record ServerFlag(
                     text("port first-port", "PORT", Set.of(MAIN), OWN)
                             .withHelp(
                                     "The port of the dashboard if there is no nodes.json; the nodes"
-                                        + " get the ports after it (default: 8080 for the"
-                                        + " dashboard, 9001 and up for the nodes)."),
+                                            + " get the ports after it (default: 8080 for the"
+                                            + " dashboard, 9001 and up for the nodes)."),
                     text("config", "FILE", OF_CLUSTER, OWN)
                             .withHelp("The file that describes the cluster (default: nodes.json)."),
                     text("heap", "SIZE", Set.of(MAIN), OWN)
@@ -85,64 +85,64 @@ public record ServerFlag(
                     text("heap", "SIZE", Set.of(AGENT), OWN)
                             .withHelp(
                                     "The Java heap of the node, which limits the number of keys"
-                                        + " (default: a twelfth of the memory, 256m to 2g)."),
+                                            + " (default: a twelfth of the memory, 256m to 2g)."),
                     onOff("start-cache", WITH_NODES, INHERIT)
                             .withHelp(
                                     "Record a class cache once, in the background, so that nodes"
-                                        + " start faster (default: true)."),
+                                            + " start faster (default: true)."),
                     onOff("supervised", Set.of(MAIN), INHERIT),
                     // Addresses
                     text("listen", "HOST:PORT", OF_CLUSTER, OWN)
                             .withHelp(
                                     "The address to listen on (default: for a node, its address in"
-                                        + " nodes.json; for a dashboard, 127.0.0.1:8080)."),
+                                            + " nodes.json; for a dashboard, 127.0.0.1:8080)."),
                     text("listen", "HOST:PORT", Set.of(SIMULATE), OWN)
                             .withHelp("The address to listen on (default: 127.0.0.1:8080)."),
                     list("join", "HOST:PORT[,HOST:PORT]", WITH_NODES, OWN)
                             .withHelp(
                                     "Join the cluster of these members; nodes.json is not needed"
-                                        + " then."),
+                                            + " then."),
                     text("addr", "HOST:PORT", WITH_NODES, INHERIT)
                             .withHelp(
                                     "With --join: the address at which the other nodes reach this"
-                                        + " one (default: the address it listens on)."),
+                                            + " one (default: the address it listens on)."),
                     text("zone", "NAME", WITH_NODES, INHERIT)
                             .withHelp("With --join: the zone of the node (default: none)."),
                     text("agent", "HOST:PORT", WITH_NODES, INHERIT)
                             .withHelp(
                                     "With --join: the address on which the node's agent listens"
-                                        + " (default: none)."),
+                                            + " (default: none)."),
                     // The store
                     text("data-dir", "DIR", WITH_NODES, OWN)
                             .withHelp(
                                     "The data folder (default: data/ID for a node, data for a whole"
-                                        + " cluster)."),
+                                            + " cluster)."),
                     text("sync", "MODE", WITH_NODES, INHERIT)
                             .withHelp(
                                     "When writes are synced to disk: always, interval(100ms) or os"
-                                        + " (default: always)."),
+                                            + " (default: always)."),
                     text("mode", "MODE", WITH_NODES, INHERIT)
                             .withHelp(
                                     "sloppy: other nodes stand in for unreachable replicas; strict:"
-                                        + " they do not (default: sloppy)."),
+                                            + " they do not (default: sloppy)."),
                     text("snap-interval", "TIME", WITH_NODES, INHERIT)
                             .withHelp(
                                     "The time between index snapshots (default: whenever the log"
-                                        + " has grown by 64 MiB)."),
+                                            + " has grown by 64 MiB)."),
                     onOff("hints", WITH_NODES, INHERIT)
                             .withHelp(
                                     "Keep hints: writes that a replica missed, to deliver them"
-                                        + " later (default: true)."),
+                                            + " later (default: true)."),
                     onOff("ae", WITH_NODES, INHERIT)
                             .withHelp(
                                     "Compare and repair replicas in the background (default:"
-                                        + " true)."),
+                                            + " true)."),
                     text("ae-interval", "TIME", WITH_NODES, INHERIT)
                             .withHelp("The time between two comparisons (default: 5s)."),
                     text("ae-max", "KEYS", WITH_NODES, INHERIT)
                             .withHelp(
                                     "The maximum number of keys that one comparison transfers"
-                                        + " (default: 20000)."),
+                                            + " (default: 20000)."),
                     // Operation
                     text("drain", "TIME", WITH_NODES, INHERIT)
                             .withHelp(
@@ -152,11 +152,11 @@ public record ServerFlag(
                     onOff("fault-injection", WITH_NODES, OWN)
                             .withHelp(
                                     "Allow requests that cut or slow links between nodes (default:"
-                                        + " true for a whole cluster, otherwise false)."),
+                                            + " true for a whole cluster, otherwise false)."),
                     onOff("read-only", Set.of(MAIN, CONSOLE), OWN)
                             .withHelp(
                                     "Disable all actions of the dashboard that change something"
-                                        + " (default: false)."),
+                                            + " (default: false)."),
                     // Access
                     text("tls", "BUNDLE", OF_CLUSTER, INHERIT)
                             .withHelp("Use TLS with this Spring SSL bundle (default: no TLS)."),
@@ -166,15 +166,15 @@ public record ServerFlag(
                     list("hosts", "NAME[,NAME]", OF_CLUSTER, INHERIT)
                             .withHelp(
                                     "Additional host names under which clients and proxies reach"
-                                        + " this server."),
+                                            + " this server."),
                     list("origins", "URL[,URL]", OF_CLUSTER, INHERIT)
                             .withHelp(
                                     "The origins of web pages that may use /kv, such as"
-                                        + " http://localhost:8000 (default: none)."),
+                                            + " http://localhost:8000 (default: none)."),
                     onOff("insecure", OF_CLUSTER, INHERIT)
                             .withHelp(
                                     "Accept connections from other machines without a secret"
-                                        + " (default: false)."),
+                                            + " (default: false)."),
                     // Flags of the first Mini Dynamo. Only --kvwal has an effect: it changes the
                     // default data folder.
                     text("kvwal", "PARAM", WITH_NODES, INHERIT),

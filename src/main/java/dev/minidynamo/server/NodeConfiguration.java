@@ -15,6 +15,8 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.membership.MembershipOptions;
+import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
@@ -72,10 +74,16 @@ public class NodeConfiguration {
 
     private final Settings settings;
     private final ClusterConfig cluster;
+    private final NodesFileDifference.Source fileSource;
     private final NodeId self;
     private final ServerProcess process;
 
-    NodeConfiguration(Settings settings, ClusterConfig cluster, ServerProcess process) {
+    NodeConfiguration(
+            Settings settings,
+            ClusterConfig cluster,
+            ObjectProvider<NodesFileDifference.Source> fileSource,
+            ServerProcess process) {
+        this.fileSource = fileSource.getIfAvailable(() -> NodesFileDifference.Source.DEFAULT);
         this.process = process;
         this.settings = settings;
         this.cluster = cluster;
@@ -209,7 +217,8 @@ public class NodeConfiguration {
                 HintOptions.of(settings.hints(), settings.sync()),
                 AntiEntropyOptions.of(
                         settings.ae(), settings.aeInterval().toMillis(), settings.aeMax()),
-                CoordinatorOptions.of(queuedBytes).withMaxLargeReadBytes(largeReadBytes));
+                CoordinatorOptions.of(queuedBytes).withMaxLargeReadBytes(largeReadBytes),
+                new MembershipOptions(fileSource, settings.drain().toMillis()));
     }
 
     /**

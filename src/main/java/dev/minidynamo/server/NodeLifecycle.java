@@ -6,15 +6,12 @@ import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.membership.NodesFileDifference;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
-import dev.minidynamo.web.ApiOptions;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
@@ -40,8 +37,6 @@ public class NodeLifecycle implements SmartLifecycle {
     private final HttpTransport transport;
     private final LinkFaults linkFaults;
     private final ServerProcess process;
-    private final long drainMillis;
-    private final NodesFileDifference.Source fileSource;
     private Scheduler.Timer outageLogTimer = () -> {};
     private ClusterConfig loggedRing;
     private volatile boolean running;
@@ -51,17 +46,13 @@ public class NodeLifecycle implements SmartLifecycle {
             EventLoop loop,
             HttpTransport transport,
             LinkFaults linkFaults,
-            ServerProcess process,
-            ApiOptions options,
-            ObjectProvider<NodesFileDifference.Source> fileSource) {
+            ServerProcess process) {
         this.node = node;
         this.loggedRing = node.ring().members().config();
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
         this.process = process;
-        this.drainMillis = options.timeouts().drainMillis();
-        this.fileSource = fileSource.getIfAvailable(() -> NodesFileDifference.Source.DEFAULT);
     }
 
     @Override
@@ -72,10 +63,8 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
                     node.gossip().onChange(_ -> logNewRing());
                     node.gossip().onLeft(this::endProcess);
-                    node.gossip().addresses().onMove(fileSource, this::follow);
+                    node.gossip().addresses().onMove(this::follow);
                     node.store().startWarnings().forEach(warning -> LOG.warn("{}", warning));
-                    node.ringChanges().setDrainMillis(drainMillis);
-                    node.ringChanges().fileMonitor().setSource(fileSource);
                     node.ringChanges()
                             .fileMonitor()
                             .onLastingDifference(NodeLifecycle::logFileDifference);

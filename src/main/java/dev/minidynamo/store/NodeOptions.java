@@ -3,6 +3,7 @@ package dev.minidynamo.store;
 import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.membership.MembershipOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreOptions;
@@ -14,4 +15,5 @@ public record NodeOptions(
         StoreOptions store,
         HintOptions hints,
         AntiEntropyOptions antiEntropy,
-        CoordinatorOptions coordinator) {}
+        CoordinatorOptions coordinator,
+        MembershipOptions membership) {}

@@ -218,7 +218,8 @@ class DashboardClaimsTest {
                         store,
                         given.hints(),
                         given.antiEntropy(),
-                        given.coordinator()),
+                        given.coordinator(),
+                        given.membership()),
                 ports.withRemote(stalled));
     }
 

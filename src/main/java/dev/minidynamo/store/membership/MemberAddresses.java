@@ -95,23 +95,24 @@ public final class MemberAddresses implements PeerRoutes {
     private final NodeId self;
     private final Ring ring;
     private final ClusterConfig file;
+    private final NodesFileDifference.Source source;
     private final FailureDetector failureDetector;
     private final Map<NodeId, Peer> peers = new TreeMap<>();
 
-    private NodesFileDifference.Source source = NodesFileDifference.Source.FILE;
     private Consumer<Member> moveListener = _ -> {};
     private volatile String bypassProblem = "";
 
-    MemberAddresses(NodeContext nodeContext, ClusterConfig file) {
+    MemberAddresses(
+            NodeContext nodeContext, ClusterConfig file, NodesFileDifference.Source source) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.file = file;
+        this.source = source;
         this.failureDetector = nodeContext.failureDetector();
     }
 
     /** Calls {@code listener} with each member whose address has changed. */
-    public void onMove(NodesFileDifference.Source fileSource, Consumer<Member> listener) {
-        source = fileSource;
+    public void onMove(Consumer<Member> listener) {
         moveListener = listener;
     }
 

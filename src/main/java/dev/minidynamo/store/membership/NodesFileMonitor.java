@@ -57,11 +57,10 @@ public final class NodesFileMonitor {
     private final Ring ring;
     private final Transport transport;
     private final NodesFileRingChange nodesFile;
+    private final Source source;
     private final BooleanSupplier isRefused;
     private final LastingText lastingDifference = new LastingText();
     private final LastingText lastingUnlistedMembers = new LastingText();
-
-    private volatile Source source = Source.DEFAULT;
 
     /** For how many ticks the file has been asking for a change of the ring. */
     private int pendingTicks;
@@ -70,16 +69,16 @@ public final class NodesFileMonitor {
     private @Nullable Holdouts holdouts;
 
     NodesFileMonitor(
-            NodeContext nodeContext, NodesFileRingChange nodesFile, BooleanSupplier isRefused) {
+            NodeContext nodeContext,
+            NodesFileRingChange nodesFile,
+            Source source,
+            BooleanSupplier isRefused) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.transport = nodeContext.transport();
         this.nodesFile = nodesFile;
+        this.source = source;
         this.isRefused = isRefused;
-    }
-
-    public void setSource(Source fileSource) {
-        source = fileSource;
     }
 
     /**

@@ -83,6 +83,7 @@ public final class RingChangeCoordinator {
     public RingChangeCoordinator(
             NodeContext nodeContext,
             NodesFileRingChange nodesFile,
+            MembershipOptions options,
             RingGossip gossip,
             RingChangeVoter voter,
             CatchUpManager catchUp) {
@@ -96,12 +97,11 @@ public final class RingChangeCoordinator {
         this.failureDetector = nodeContext.failureDetector();
         this.scheduler = nodeContext.scheduler();
         this.fileMonitor =
-                new NodesFileMonitor(nodeContext, nodesFile, () -> !fileRefusal().isEmpty());
-    }
-
-    /** Sets how long a leaving node at least stays a member, so that clients can move away. */
-    public void setDrainMillis(long millis) {
-        voter.setDrainMillis(millis);
+                new NodesFileMonitor(
+                        nodeContext,
+                        nodesFile,
+                        options.fileSource(),
+                        () -> !fileRefusal().isEmpty());
     }
 
     /** Returns what a leader has to know about this node before it changes the ring. */

@@ -38,7 +38,8 @@ final class LongRetentionNodeFactory implements SimNodeFactory {
                                 hints.segmentBytes()),
                         repair.withTombstoneAges(
                                 repair.leastAgeMillis() * FACTOR, repair.graceMillis() * FACTOR),
-                        options.coordinator());
+                        options.coordinator(),
+                        options.membership());
         return delegate.assembly(longer, environment);
     }
 }

@@ -65,7 +65,8 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
                         options.store(),
                         options.hints(),
                         options.antiEntropy(),
-                        options.coordinator());
+                        options.coordinator(),
+                        options.membership());
         return new PartialNode(other, lacking);
     }
 

@@ -4,6 +4,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.membership.MembershipOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
@@ -149,7 +150,8 @@ public final class SimNodeOptions {
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,
-                coordinator(factor * HINT_AGE_MILLIS, spec));
+                coordinator(factor * HINT_AGE_MILLIS, spec),
+                MembershipOptions.DEFAULT);
     }
 
     private static CoordinatorOptions coordinator(long maxOperationMillis, SimClusterSpec spec) {

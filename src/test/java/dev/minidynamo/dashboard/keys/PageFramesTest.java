@@ -116,7 +116,8 @@ class PageFramesTest {
                         given.store(),
                         HintOptions.of(true, SyncMode.ALWAYS),
                         given.antiEntropy(),
-                        given.coordinator()),
+                        given.coordinator(),
+                        given.membership()),
                 environment.withRemote(slow));
     }
 

@@ -56,7 +56,8 @@ final class MutantSeams {
             StoreOptions store,
             AntiEntropyOptions antiEntropy,
             CoordinatorOptions coordinator) {
-        return new NodeOptions(o.self(), o.cluster(), store, o.hints(), antiEntropy, coordinator);
+        return new NodeOptions(
+                o.self(), o.cluster(), store, o.hints(), antiEntropy, coordinator, o.membership());
     }
 
     /** What becomes of a request on its way to another node. */

@@ -96,7 +96,13 @@ final class RestartMutants {
                 known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
         return new SimNodeFactory.Production(
                 new NodeOptions(
-                        o.self(), cluster, o.store(), o.hints(), o.antiEntropy(), o.coordinator()),
+                        o.self(),
+                        cluster,
+                        o.store(),
+                        o.hints(),
+                        o.antiEntropy(),
+                        o.coordinator(),
+                        o.membership()),
                 environment);
     }
 

@@ -5,6 +5,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.membership.MembershipOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.StoreOptions;
@@ -39,6 +40,7 @@ public final class StorySetup {
     private int r = 2;
     private int w = 2;
     private long seed = 1;
+    private long drainMillis;
     private SimClusterSpec.Comparison comparison = SimClusterSpec.Comparison.ALWAYS;
     private SyncMode sync = SyncMode.ALWAYS;
     private BiFunction<Integer, StoreOptions, StoreOptions> store = (_, options) -> options;
@@ -74,6 +76,12 @@ public final class StorySetup {
 
     public StorySetup sync(SyncMode mode) {
         sync = mode;
+        return this;
+    }
+
+    /** Sets how long a leaving node at least stays a member. */
+    public StorySetup drain(long millis) {
+        drainMillis = millis;
         return this;
     }
 
@@ -196,7 +204,8 @@ public final class StorySetup {
                         store.apply(SimClusterSpec.index(given.self()), given.store()),
                         hints.apply(given.hints()),
                         antiEntropy.apply(given.antiEntropy()),
-                        coordinator.apply(given.coordinator())),
+                        coordinator.apply(given.coordinator()),
+                        new MembershipOptions(given.membership().fileSource(), drainMillis)),
                 environment);
     }
 }

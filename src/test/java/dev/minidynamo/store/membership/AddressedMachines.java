@@ -256,7 +256,8 @@ final class AddressedMachines {
                             store.withLog(given.store().log()),
                             given.hints(),
                             given.antiEntropy(),
-                            given.coordinator());
+                            given.coordinator(),
+                            new MembershipOptions(source, /* drainMillis= */ 0));
             // The cache of the other simulations would keep a ring for each choice of addresses.
             return new NodeAssembly(options, ports.withRemote(transport(ports)));
         }
@@ -301,11 +302,8 @@ final class AddressedMachines {
             advice.clear();
             connections.clear();
             connectToNewMembers(node.ring().members());
-            node.ringChanges().fileMonitor().setSource(source);
             node.gossip().onChange(this::connectToNewMembers);
-            node.gossip()
-                    .addresses()
-                    .onMove(source, moved -> connections.put(moved.id(), moved.address()));
+            node.gossip().addresses().onMove(moved -> connections.put(moved.id(), moved.address()));
             node.gossip().secondProcessAdvisor().onAdvice(advice::add);
         }
 

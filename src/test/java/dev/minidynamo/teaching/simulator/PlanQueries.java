@@ -179,7 +179,8 @@ public final class PlanQueries {
                         c.youngMillis(),
                         c.maxOperationMillis(),
                         limits,
-                        c.maxLargeReadBytes()));
+                        c.maxLargeReadBytes()),
+                o.membership());
     }
 
     public static String describe(SimulationPlan plan) {
