@@ -57,7 +57,7 @@ record StartPlan(
             return new StartPlan(file, file, file.nodes(), List.of(), List.of(), List.of(), "");
         }
         // A leaving node has to run until it has handed over its data, even if no file lists it.
-        boolean followsFile = saved.ofFiles() && saved.leaving() == null;
+        boolean followsFile = saved.membersFromFile() && saved.leaving() == null;
         ClusterConfig cluster =
                 followsFile ? file : savedMembers(saved, file, facts.folders(), freePortAfter);
         String refusalOfNodes = new NodesFileRingChange(file).refusal(saved, Set.of(), _ -> false);
@@ -87,7 +87,9 @@ record StartPlan(
         }
         Membership saved = facts.saved();
         int usualSize =
-                saved != null && saved.ofFiles() && DefaultCluster.hasItsNames(saved.staying())
+                saved != null
+                                && saved.membersFromFile()
+                                && DefaultCluster.hasItsNames(saved.staying())
                         ? saved.staying().size()
                         : DefaultCluster.SIZE;
         return defaultOfSize.apply(Objects.requireNonNullElse(facts.requestedSize(), usualSize));
@@ -103,7 +105,7 @@ record StartPlan(
         // A larger default cluster must not list a member that runs elsewhere, and so start it
         // here.
         boolean mayGrow =
-                saved.ofFiles()
+                saved.membersFromFile()
                         || (facts.isDefault()
                                 && file.ids().stream()
                                         .filter(saved::contains)

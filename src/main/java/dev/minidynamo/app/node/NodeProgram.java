@@ -151,7 +151,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
             EventLoop loop = context.getBean(EventLoop.class);
             ServerProcess process = context.getBean(ServerProcess.class);
             loop.execute(new JoinTask(node, loop, membership.self(), process)::requestJoin);
-        } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
+        } else if (!node.gossip().isMember() && !node.ring().members().membersFromFile()) {
             LOG.warn(
                     "{} was removed from the ring and serves no keys. To join again, move its"
                             + " data folder away; export --data-dir can still read it.",
@@ -167,7 +167,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
             return false;
         }
         Membership saved = NodeDataFolders.ring(settings.dataOf(membership.self().id()));
-        return saved == null || saved.ofFiles() || saved.config().nodes().size() == 1;
+        return saved == null || saved.membersFromFile() || saved.config().nodes().size() == 1;
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {

@@ -160,7 +160,7 @@ final class DebugController {
                         config.cluster(),
                         members.changes(),
                         members.leaving(),
-                        members.ofFiles(),
+                        members.membersFromFile(),
                         Long.toHexString(ring.fingerprint()),
                         config.n(),
                         config.r(),

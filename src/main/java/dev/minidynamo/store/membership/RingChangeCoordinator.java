@@ -212,7 +212,7 @@ public final class RingChangeCoordinator {
     public Membership withLeaving(
             Membership current, NodeId member, @Nullable Long temporarySince) {
         Membership next = current.leaving(member);
-        return next.ofFiles(
+        return next.withMembersFromFile(
                 temporarySince != null
                         && current.epoch() == temporarySince + 1
                         && Set.copyOf(next.staying()).equals(Set.copyOf(nodesFile.file().ids())));
@@ -376,11 +376,12 @@ public final class RingChangeCoordinator {
     private @Nullable Membership automaticChange(Membership current) {
         NodeId left = current.leaving();
         if (left != null) {
-            return current.without(left).ofFiles(current.ofFiles());
+            return current.without(left).withMembersFromFile(current.membersFromFile());
         }
         boolean allUp = current.config().ids().stream().allMatch(failureDetector::isUp);
         return gossip.quorumsDiffer() && current.epoch() >= 0 && allUp
-                ? new Membership(current.changes() + 1, current.config(), null, current.ofFiles())
+                ? new Membership(
+                        current.changes() + 1, current.config(), null, current.membersFromFile())
                 : null;
     }
 

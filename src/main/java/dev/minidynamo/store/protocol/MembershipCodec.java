@@ -18,7 +18,7 @@ public final class MembershipCodec {
     public static byte[] encode(Membership members) {
         ClusterConfig config = members.config();
         NodeId leaving = members.leaving();
-        WireWriter out = new WireWriter(256).i64(members.epoch()).flag(members.ofFiles());
+        WireWriter out = new WireWriter(256).i64(members.epoch()).flag(members.membersFromFile());
         out.ascii8(leaving == null ? "" : leaving.value());
         out.text16(config.cluster()).i32(config.vnodes());
         out.i32(config.n()).i32(config.r()).i32(config.w());
@@ -43,7 +43,7 @@ public final class MembershipCodec {
      */
     static Membership read(WireReader in) {
         long epoch = in.i64();
-        boolean ofFiles = in.flag();
+        boolean membersFromFile = in.flag();
         String leaving = in.ascii8();
         String cluster = in.text16();
         int vnodes = in.i32();
@@ -60,7 +60,7 @@ public final class MembershipCodec {
                 epoch,
                 new ClusterConfig(cluster, nodes, vnodes, n, r, w, siblings),
                 leaving.isEmpty() ? null : new NodeId(leaving),
-                ofFiles);
+                membersFromFile);
     }
 
     private static @Nullable String orNull(String text) {

@@ -1,12 +1,14 @@
 package dev.minidynamo.teaching.node;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
@@ -29,6 +31,7 @@ public final class ReplayNotesJson {
             JsonMapping.MAPPER
                     .rebuild()
                     .addMixIn(Key.class, Bytes.class)
+                    .addMixIn(Membership.class, ReleasedRing.class)
                     .addMixIn(Note.class, Typed.class)
                     .addMixIn(Request.class, Typed.class)
                     .addMixIn(Reply.class, Typed.class)
@@ -64,6 +67,13 @@ public final class ReplayNotesJson {
     /** Adds the name of the record to its fields. */
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     private interface Typed {}
+
+    /** Keeps the name that the field has in the notes of earlier releases. */
+    private interface ReleasedRing {
+
+        @JsonProperty("ofFiles")
+        boolean membersFromFile();
+    }
 
     private abstract static class Bytes {
 

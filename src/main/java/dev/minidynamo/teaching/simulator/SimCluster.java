@@ -124,7 +124,7 @@ public final class SimCluster {
      */
     public boolean hasDesiredRing() {
         Membership newest = rings.get(newestRing());
-        if (!newest.ofFiles()) {
+        if (!newest.membersFromFile()) {
             return operator.isDone(newest);
         }
         Membership now = Membership.of(newest.config());

@@ -119,7 +119,9 @@ class StartHistoriesTest {
         NodeId visitor = nextName(model);
         ClusterModel after = model.add(visitor, model.plan(null).file()).remove(visitor);
         return new ClusterModel(
-                after.file(), after.ring().ofFiles(model.ring().ofFiles()), after.folders());
+                after.file(),
+                after.ring().withMembersFromFile(model.ring().membersFromFile()),
+                after.folders());
     }
 
     @Test
@@ -158,7 +160,7 @@ class StartHistoriesTest {
                     ? after
                     : new ClusterModel(
                             after.file(),
-                            new Membership(1, ring.config(), null, ring.ofFiles()),
+                            new Membership(1, ring.config(), null, ring.membersFromFile()),
                             after.folders());
         } catch (IllegalArgumentException refused) {
             return before;
@@ -193,7 +195,7 @@ class StartHistoriesTest {
     private static void checkThatEachChangeIsNamed(
             Membership saved, ClusterConfig now, String changes) {
         ClusterConfig before = saved.config();
-        if (!saved.ofFiles()) {
+        if (!saved.membersFromFile()) {
             assertThat(now.ids()).as("after a join or a leave").hasSameElementsAs(before.ids());
         }
         for (NodeId node : now.ids()) {

@@ -151,7 +151,7 @@ class StartPlanTest {
 
     @Test
     void aTemporaryNodeThatWasLeavingIsStartedButNotListed() {
-        Membership leaving = JOINED.ring().leaving(N4).ofFiles(true);
+        Membership leaving = JOINED.ring().leaving(N4).withMembersFromFile(true);
         ClusterModel stopped = new ClusterModel(SHIPPED, leaving, JOINED.folders());
 
         assertThat(stopped.plan(null).file()).isEqualTo(SHIPPED);

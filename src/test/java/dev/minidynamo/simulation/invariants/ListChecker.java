@@ -201,7 +201,7 @@ public final class ListChecker {
         SimNode writer = cluster.nodes.get(SimClusterSpec.index(write.writer()));
         return !cluster.ring(page.ring).contains(writer.id)
                 && writer.isNamed()
-                && cluster.ring(writer.ring()).members().ofFiles();
+                && cluster.ring(writer.ring()).members().membersFromFile();
     }
 
     private void ended(Page page, ListOutcome outcome) {

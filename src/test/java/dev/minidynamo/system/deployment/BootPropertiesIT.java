@@ -188,7 +188,7 @@ class BootPropertiesIT {
                         new Member(new NodeId("n2"), "127.0.0.1:" + ports.get(3), "", null));
         ClusterConfig grown = new ClusterConfig("default", members, 8, 1, 1, 1);
         try (FileDisk disk = FileDisk.open(folder.path().resolve("data"))) {
-            new RingFile(disk).write(new Membership(1, grown, null, /* ofFiles= */ false));
+            new RingFile(disk).write(new Membership(1, grown, null, /* membersFromFile= */ false));
         }
 
         start(1, "--id=n1 KEY_STORE");

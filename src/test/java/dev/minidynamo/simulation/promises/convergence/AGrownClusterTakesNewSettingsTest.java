@@ -105,7 +105,7 @@ class AGrownClusterTakesNewSettingsTest {
         story.put(N1, cart("ann"), "milk", w(2, STRICT));
         story.put(N4, cart("ann"), "tea", w(2, STRICT));
         assertThat(story.get(N2, cart("ann"), r(2, STRICT)).values()).hasSize(2);
-        assertThat(ring().ofFiles()).isFalse();
+        assertThat(ring().membersFromFile()).isFalse();
     }
 
     @Test

@@ -59,7 +59,7 @@ class ATemporaryNodeLeavesNoTraceTest {
 
     /** Returns what the dashboard remembers of the ring before the join. */
     private Long join(int node) {
-        Long temporarySince = ring().ofFiles() ? ring().changes() : null;
+        Long temporarySince = ring().membersFromFile() ? ring().changes() : null;
         story.startNewcomer(node);
         story.waitFor(seconds(2));
         story.changeRing(N1, joining(node));
@@ -153,7 +153,7 @@ class ATemporaryNodeLeavesNoTraceTest {
         FOUR.forEach(story::restart);
 
         awaitAllKeysOn(FIRST);
-        assertThat(FIRST).allMatch(node -> story.node(node).ring().members().ofFiles());
+        assertThat(FIRST).allMatch(node -> story.node(node).ring().members().membersFromFile());
     }
 
     @Test
@@ -240,6 +240,6 @@ class ATemporaryNodeLeavesNoTraceTest {
         story.changeRing(N1, removingDead(N4));
 
         awaitAllKeysOn(FIRST);
-        assertThat(ring().ofFiles()).isFalse();
+        assertThat(ring().membersFromFile()).isFalse();
     }
 }
