@@ -81,9 +81,9 @@ public sealed interface PlanStep {
     /**
      * Requests that one client sends to a node together.
      *
-     * @param impatience null if the client sets no deadline, and waits for its answer
+     * @param deadline null if the client sets no deadline, and waits for its answer
      */
-    record Batch(long atMillis, int node, List<Request> lines, @Nullable Impatience impatience)
+    record Batch(long atMillis, int node, List<Request> lines, @Nullable ClientDeadline deadline)
             implements PlanStep {}
 
     /**
@@ -92,7 +92,7 @@ public sealed interface PlanStep {
      * @param linkMillis how long the batch is on its way to the node
      * @param repetition what the client sends after it has given up, or null
      */
-    record Impatience(long linkMillis, @Nullable Batch repetition) {}
+    record ClientDeadline(long linkMillis, @Nullable Batch repetition) {}
 
     /**
      * A client lists the keys with a prefix, page by page.

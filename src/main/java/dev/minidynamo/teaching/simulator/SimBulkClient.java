@@ -81,7 +81,7 @@ public final class SimBulkClient {
         call(
                 batch.node(),
                 node -> {
-                    if (batch.impatience() == null) {
+                    if (batch.deadline() == null) {
                         carryOut(node, batch, Attempt.PATIENT, observer);
                     } else {
                         long reported = node.coordinator().versionMillis();
@@ -94,16 +94,16 @@ public final class SimBulkClient {
      * @param offsetMillis the time that the first node has reported, minus the client's own clock
      */
     private void attempt(PlanStep.Batch batch, long offsetMillis, BatchObserver observer) {
-        PlanStep.Impatience impatience = Objects.requireNonNull(batch.impatience());
+        PlanStep.ClientDeadline deadline = Objects.requireNonNull(batch.deadline());
         long now = cluster.loop.nowMillis();
         Attempt attempt = new Attempt(now + offsetMillis + DEADLINE_MILLIS, now + GIVE_UP_MILLIS);
-        if (now + impatience.linkMillis() > cluster.plan.activeMillis()) {
+        if (now + deadline.linkMillis() > cluster.plan.activeMillis()) {
             return; // Nobody writes while the copies converge.
         }
         cluster.after(
-                impatience.linkMillis(),
+                deadline.linkMillis(),
                 () -> call(batch.node(), node -> carryOut(node, batch, attempt, observer)));
-        PlanStep.Batch repetition = impatience.repetition();
+        PlanStep.Batch repetition = deadline.repetition();
         if (repetition != null) {
             cluster.after(GIVE_UP_MILLIS, () -> attempt(repetition, offsetMillis, observer));
         }

@@ -135,10 +135,13 @@ public final class BulkPlanGenerator {
             again.add(line(againMillis, verb, other, key, strict, 20));
         }
         PlanStep.Batch repetition =
-                new PlanStep.Batch(againMillis, other, again, new PlanStep.Impatience(0, null));
+                new PlanStep.Batch(againMillis, other, again, new PlanStep.ClientDeadline(0, null));
         steps.add(
                 new PlanStep.Batch(
-                        atMillis, node, first, new PlanStep.Impatience(linkMillis, repetition)));
+                        atMillis,
+                        node,
+                        first,
+                        new PlanStep.ClientDeadline(linkMillis, repetition)));
 
         long laterMillis = againMillis + random.nextInt(200);
         if (laterMillis <= spec.activeMillis()) {
