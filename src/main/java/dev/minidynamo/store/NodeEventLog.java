@@ -124,7 +124,7 @@ public final class NodeEventLog {
     }
 
     private boolean mayAnswerNow() {
-        return catchUp.mayAnswer() == ReadEligibility.YES;
+        return catchUp.readEligibility() == ReadEligibility.YES;
     }
 
     void addSecondProcess(String advice) {

@@ -118,7 +118,7 @@ public final class AntiEntropyHandler {
     }
 
     public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
-        if (catchUp.mayAnswer() != ReadEligibility.YES && failureDetector.mayAnswer(from)) {
+        if (catchUp.readEligibility() != ReadEligibility.YES && failureDetector.mayAnswer(from)) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,

@@ -55,8 +55,8 @@ public final class Replica {
     private final WalStore store;
     private final PurgeHorizon horizon;
     private final HintManager hints;
-    private final Supplier<ReadEligibility> mayList;
-    private final Function<Key, ReadEligibility> mayAnswer;
+    private final Supplier<ReadEligibility> listEligibility;
+    private final Function<Key, ReadEligibility> readEligibility;
     private final VersionSource versionSource;
     private final SiblingLimits siblingLimits;
     private final LargeReadLimit largeReads;
@@ -69,23 +69,23 @@ public final class Replica {
     private final Map<Version, String> refusedWrites = new LinkedHashMap<>();
 
     /**
-     * @param mayList whether this node may list its keys
-     * @param mayAnswer whether this node may answer reads of a key
+     * @param listEligibility says whether this node may list its keys, or why not
+     * @param readEligibility says whether this node may answer reads of a key, or why not
      */
     public Replica(
             WalStore store,
             PurgeHorizon horizon,
             HintManager hints,
-            Supplier<ReadEligibility> mayList,
-            Function<Key, ReadEligibility> mayAnswer,
+            Supplier<ReadEligibility> listEligibility,
+            Function<Key, ReadEligibility> readEligibility,
             VersionSource versionSource,
             SiblingLimits siblingLimits,
             LargeReadLimit largeReads) {
         this.store = store;
         this.horizon = horizon;
         this.hints = hints;
-        this.mayList = mayList;
-        this.mayAnswer = mayAnswer;
+        this.listEligibility = listEligibility;
+        this.readEligibility = readEligibility;
         this.versionSource = versionSource;
         this.siblingLimits = siblingLimits;
         this.largeReads = largeReads;
@@ -191,7 +191,7 @@ public final class Replica {
     private Reply read(Request.Read read) {
         Cell hinted = read.hints() ? hints.find(read.key()) : null;
         boolean sloppy = read.hints();
-        ReadEligibility eligibility = mayAnswer.apply(read.key());
+        ReadEligibility eligibility = readEligibility.apply(read.key());
         if (eligibility == ReadEligibility.NOT_COMPARED) {
             // This node may hold only an old hint, from the time before it became an owner. The
             // coordinator would count this hint as the copy of an owner.
@@ -264,7 +264,7 @@ public final class Replica {
     }
 
     private boolean refusesLists() {
-        ReadEligibility eligibility = mayList.get();
+        ReadEligibility eligibility = listEligibility.get();
         return !eligibility.allows(true)
                 || (eligibility == ReadEligibility.CUT_OFF && store.restored());
     }

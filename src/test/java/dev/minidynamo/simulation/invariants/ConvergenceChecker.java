@@ -58,7 +58,7 @@ public final class ConvergenceChecker {
                 return node.id + " does not run";
             }
             Node running = node.node();
-            if (running.catchUp().mayAnswer() != ReadEligibility.YES) {
+            if (running.catchUp().readEligibility() != ReadEligibility.YES) {
                 return node.id
                         + " is not synchronised: "
                         + running.antiEntropy().status().notSynchronisedBecause();

@@ -43,7 +43,7 @@ public final class HealthChecker {
             return;
         }
         int pending = running.catchUp().pendingPartitions();
-        boolean behind = running.catchUp().mayAnswer() != ReadEligibility.YES || pending > 0;
+        boolean behind = running.catchUp().readEligibility() != ReadEligibility.YES || pending > 0;
         long progress = behind ? running.catchUp().progress() : 0;
         check(node, "refuses reads", behind, progress);
         check(node, "refuses writes", running.store().cells().status().spaceShort(), 0);

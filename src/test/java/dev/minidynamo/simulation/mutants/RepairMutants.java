@@ -185,8 +185,8 @@ final class RepairMutants {
         }
 
         @Override
-        protected Function<Key, ReadEligibility> mayAnswer(CatchUpManager catchUp) {
-            return key -> catchUp.mayAnswer();
+        protected Function<Key, ReadEligibility> readEligibilityOfKeys(CatchUpManager catchUp) {
+            return key -> catchUp.readEligibility();
         }
     }
 

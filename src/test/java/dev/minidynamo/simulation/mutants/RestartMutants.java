@@ -146,10 +146,10 @@ final class RestartMutants {
         }
 
         @Override
-        protected Function<Key, ReadEligibility> mayAnswer(CatchUpManager catchUp) {
+        protected Function<Key, ReadEligibility> readEligibilityOfKeys(CatchUpManager catchUp) {
             return key -> {
-                counts |= catchUp.mayAnswer() == ReadEligibility.CUT_OFF;
-                return counts ? ReadEligibility.YES : catchUp.mayAnswer(key);
+                counts |= catchUp.readEligibility() == ReadEligibility.CUT_OFF;
+                return counts ? ReadEligibility.YES : catchUp.readEligibility(key);
             };
         }
     }

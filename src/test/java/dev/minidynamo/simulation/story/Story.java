@@ -335,7 +335,7 @@ public final class Story {
 
     /** Whether a node is up, and counts in reads. */
     public boolean hasCaughtUp(int node) {
-        return isUp(node) && node(node).catchUp().mayAnswer() == ReadEligibility.YES;
+        return isUp(node) && node(node).catchUp().readEligibility() == ReadEligibility.YES;
     }
 
     public boolean allHaveCaughtUp() {
@@ -377,7 +377,7 @@ public final class Story {
         NodeStatus status = node.status();
         return " reads=%s keys=%d live=%d log=%dK garbage=%dK hints=%d toCopy=%d toHandOver=%d %s"
                 .formatted(
-                        node.catchUp().mayAnswer(),
+                        node.catchUp().readEligibility(),
                         status.store().keys(),
                         status.store().liveKeys(),
                         status.store().log().bytes() >> 10,

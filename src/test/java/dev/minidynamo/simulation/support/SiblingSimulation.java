@@ -183,7 +183,7 @@ public final class SiblingSimulation implements SimClusterListener {
         }
         for (SimNode member : cluster.members()) {
             Node node = member.node();
-            if (node == null || node.catchUp().mayAnswer() != ReadEligibility.YES) {
+            if (node == null || node.catchUp().readEligibility() != ReadEligibility.YES) {
                 return member.id + " is not there yet";
             }
             if (node.horizon().doubtedRemoval() > 0) {

@@ -240,7 +240,7 @@ final class AddressedMachines {
         }
 
         boolean hasCaughtUp() {
-            return node().catchUp().mayAnswer() == ReadEligibility.YES;
+            return node().catchUp().readEligibility() == ReadEligibility.YES;
         }
 
         boolean servesKeys() {

@@ -43,8 +43,8 @@ class LargeReadLimitTest {
                     node.store(),
                     node.horizon(),
                     node.hints(),
-                    node.catchUp()::mayAnswer,
-                    node.catchUp()::mayAnswer,
+                    node.catchUp()::readEligibility,
+                    node.catchUp()::readEligibility,
                     node.timestampGuard(),
                     SiblingLimits.DEFAULT,
                     new LargeReadLimit(node.environment().scheduler(), 2 * LARGE_BYTES));

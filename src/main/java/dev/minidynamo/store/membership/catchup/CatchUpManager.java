@@ -136,12 +136,12 @@ public class CatchUpManager {
     // ---- what this node may answer
 
     /** Whether this node may answer reads at all, list its keys, and repair other nodes. */
-    public ReadEligibility mayAnswer() {
+    public ReadEligibility readEligibility() {
         return node.state().eligibility();
     }
 
     /** Whether this node, if it owns the key, may answer reads of it; if not, why. */
-    public ReadEligibility mayAnswer(Key key) {
+    public ReadEligibility readEligibility(Key key) {
         return node.state().eligibilityIn(partitions.stateOf(Ring.partitionOf(key.token())));
     }
 

@@ -120,7 +120,7 @@ class AQuorumIsEnoughTest {
         story.waitFor(minutes(2));
 
         assertThat(story.get(N2, key, r(2, STRICT)))
-                .as("after two minutes; n1 is %s", story.node(N1).catchUp().mayAnswer())
+                .as("after two minutes; n1 is %s", story.node(N1).catchUp().readEligibility())
                 .isFound();
     }
 }

@@ -328,8 +328,8 @@ class OnlyReadValuesAreReplacedTest {
                         real.store(),
                         real.horizon(),
                         real.hints(),
-                        real.catchUp()::mayAnswer,
-                        real.catchUp()::mayAnswer,
+                        real.catchUp()::readEligibility,
+                        real.catchUp()::readEligibility,
                         inADay(real.timestampGuard(), knowsMajority),
                         SiblingLimits.DEFAULT,
                         new LargeReadLimit(real.environment().scheduler(), Long.MAX_VALUE));

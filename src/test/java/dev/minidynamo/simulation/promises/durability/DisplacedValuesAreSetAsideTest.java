@@ -200,7 +200,7 @@ class DisplacedValuesAreSetAsideTest {
 
     private void assertKeptAndReported(String why) {
         assertThat(ownKeys()).isEqualTo(21);
-        assertThat(real.node(N1).catchUp().mayAnswer()).isNotEqualTo(ReadEligibility.YES);
+        assertThat(real.node(N1).catchUp().readEligibility()).isNotEqualTo(ReadEligibility.YES);
         assertThat(real.node(N1).status().problems())
                 .map(NodeProblem::text)
                 .anyMatch(text -> text.startsWith("Old values cannot be set aside (" + why + ")"));

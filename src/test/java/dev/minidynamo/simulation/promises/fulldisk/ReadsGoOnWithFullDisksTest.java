@@ -53,7 +53,7 @@ class ReadsGoOnWithFullDisksTest {
         story.restart(N2);
         story.waitFor(seconds(5));
         Key refused = key(next);
-        assertThat(story.node(N2).catchUp().mayAnswer(refused) == ReadEligibility.YES)
+        assertThat(story.node(N2).catchUp().readEligibility(refused) == ReadEligibility.YES)
                 .as("n2 answers for the key that it could not store")
                 .isEqualTo(offMillis < GRACE);
 

@@ -31,8 +31,8 @@ class ANodeCountsOnlyWithItsDataTest {
     private static final Key KEY = key(0);
     private final Story story = Story.ofNodes(3).start();
 
-    private ReadEligibility mayAnswer(int node) {
-        return story.node(node).catchUp().mayAnswer();
+    private ReadEligibility readEligibility(int node) {
+        return story.node(node).catchUp().readEligibility();
     }
 
     private void write() {
@@ -58,7 +58,7 @@ class ANodeCountsOnlyWithItsDataTest {
         }
         story.reconnect(N1, N2);
         story.reconnect(N2, N3);
-        story.waitUntil(() -> mayAnswer(N1) == ReadEligibility.YES, seconds(5));
+        story.waitUntil(() -> readEligibility(N1) == ReadEligibility.YES, seconds(5));
         assertThat(story.get(N1, KEY, r(2, STRICT))).isFound();
     }
 
@@ -75,7 +75,7 @@ class ANodeCountsOnlyWithItsDataTest {
         story.healNetwork();
         story.waitFor(seconds(5));
 
-        assertThat(mayAnswer(N1)).isEqualTo(ReadEligibility.AWAY);
+        assertThat(readEligibility(N1)).isEqualTo(ReadEligibility.AWAY);
         assertThat(story.get(N1, KEY, r(2, STRICT))).isUnavailable();
     }
 
@@ -111,7 +111,7 @@ class ANodeCountsOnlyWithItsDataTest {
         story.waitFor(seconds(20));
 
         assertThat(story.get(N1, KEY, r(2, STRICT))).isUnavailable();
-        story.waitUntil(() -> mayAnswer(N1) == ReadEligibility.YES, minutes(1));
+        story.waitUntil(() -> readEligibility(N1) == ReadEligibility.YES, minutes(1));
     }
 
     @Test
@@ -123,7 +123,7 @@ class ANodeCountsOnlyWithItsDataTest {
         story.killFor(N3, seconds(100));
         story.killFor(N1, millis(100));
         story.waitFor(seconds(5));
-        assertThat(mayAnswer(N1)).isEqualTo(ReadEligibility.CUT_OFF);
+        assertThat(readEligibility(N1)).isEqualTo(ReadEligibility.CUT_OFF);
         assertThat(story.get(N1, KEY, r(1))).isFound();
     }
 
@@ -136,7 +136,7 @@ class ANodeCountsOnlyWithItsDataTest {
         story.killFor(N2, seconds(10));
         story.killFor(N1, millis(100));
         story.waitFor(seconds(9));
-        assertThat(mayAnswer(N1)).isEqualTo(ReadEligibility.CUT_OFF);
+        assertThat(readEligibility(N1)).isEqualTo(ReadEligibility.CUT_OFF);
         story.waitFor(seconds(6));
         assertThat(story.get(N1, KEY, r(2, STRICT))).isFound();
     }

@@ -41,7 +41,7 @@ class AHintIsNoOwnersCopyTest {
                         real.store(),
                         real.horizon(),
                         real.hints(),
-                        real.catchUp()::mayAnswer,
+                        real.catchUp()::readEligibility,
                         _ -> may,
                         real.timestampGuard(),
                         SiblingLimits.DEFAULT,

@@ -35,7 +35,8 @@ class TheFirstRingIsSavedAtOnceTest {
     }
 
     private boolean answers(SimNode node) {
-        return node.node() != null && node.node().catchUp().mayAnswer() == ReadEligibility.YES;
+        return node.node() != null
+                && node.node().catchUp().readEligibility() == ReadEligibility.YES;
     }
 
     private boolean hasSavedRing(SimNode node) {

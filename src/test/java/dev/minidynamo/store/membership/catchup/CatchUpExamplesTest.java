@@ -104,7 +104,7 @@ class CatchUpExamplesTest {
         long deadline = story.now() + seconds(30);
         while (!states.contains(last) && story.now() < deadline) {
             if (story.isUp(node)) {
-                ReadEligibility state = story.node(node).catchUp().mayAnswer();
+                ReadEligibility state = story.node(node).catchUp().readEligibility();
                 if (states.isEmpty() || states.getLast() != state) {
                     states.add(state);
                 }

@@ -95,7 +95,7 @@ class PendingPartitionsTest {
     }
 
     private boolean answers(String key) {
-        return story.node(N1).catchUp().mayAnswer(key(key)) == ReadEligibility.YES;
+        return story.node(N1).catchUp().readEligibility(key(key)) == ReadEligibility.YES;
     }
 
     private int outstanding(int node) {
