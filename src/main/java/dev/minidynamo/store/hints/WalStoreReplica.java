@@ -21,16 +21,19 @@ public final class WalStoreReplica implements LocalReplica {
     private final WalStore store;
     private final FailureDetector failureDetector;
     private final DiskWorker hintWorker;
-    private final long leastAgeMillis;
+    private final long minTombstoneAgeMillis;
 
     public WalStoreReplica(
-            NodeContext nodeContext, WalStore store, DiskWorker hintWorker, long leastAgeMillis) {
+            NodeContext nodeContext,
+            WalStore store,
+            DiskWorker hintWorker,
+            long minTombstoneAgeMillis) {
         this.self = nodeContext.self();
         this.ring = nodeContext.ring();
         this.store = store;
         this.failureDetector = nodeContext.failureDetector();
         this.hintWorker = hintWorker;
-        this.leastAgeMillis = leastAgeMillis;
+        this.minTombstoneAgeMillis = minTombstoneAgeMillis;
     }
 
     @Override
@@ -57,7 +60,7 @@ public final class WalStoreReplica implements LocalReplica {
     @Override
     public boolean mayBeReaped(Version version) {
         return !mayAnswer()
-                && version.wallMillis() < failureDetector.clusterMillis() - leastAgeMillis;
+                && version.wallMillis() < failureDetector.clusterMillis() - minTombstoneAgeMillis;
     }
 
     @Override

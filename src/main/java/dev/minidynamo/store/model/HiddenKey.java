@@ -36,7 +36,7 @@ public enum HiddenKey {
     /** All keys with the reserved prefix. */
     public static final KeyRange RESERVED = KeyRange.ofPrefix(PREFIX);
 
-    /** Longer than a hint usually waits, and shorter than the least age of a removed entry. */
+    /** Longer than a hint usually waits, and shorter than the minimum age of a removed entry. */
     private static final long QUIET_MILLIS = 10_000;
 
     private final byte letter;

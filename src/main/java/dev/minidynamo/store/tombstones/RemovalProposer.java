@@ -60,7 +60,7 @@ final class RemovalProposer {
      */
     private long latestUnrecordedRemoval() {
         long lastAlive = clockFile.lastAliveMillis();
-        long age = horizon.own().isLost() ? options.leastAgeMillis() : options.graceMillis();
+        long age = horizon.own().isLost() ? options.minTombstoneAgeMillis() : options.graceMillis();
         long now = nowMillis.getAsLong();
         return (lastAlive == 0 ? now : Math.min(now, lastAlive)) - age;
     }

@@ -5,7 +5,9 @@ import java.util.List;
 /**
  * The tombstones that this node holds and the reasons why they are kept, as shown to users.
  *
- * @param early whether the least age applies instead of the grace, because a member needs the space
+ * @param leastAgeMillis the minimum age of a tombstone, before which it is never removed
+ * @param early whether the minimum age applies instead of the grace period, because a member needs
+ *     the space
  * @param reaped the number of tombstones and expired cells that were removed by decision of this
  *     node since it started
  * @param blocked the reason why no tombstone can be removed (a node is down, not synchronised or of

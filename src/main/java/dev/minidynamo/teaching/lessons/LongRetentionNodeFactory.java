@@ -37,7 +37,8 @@ final class LongRetentionNodeFactory implements SimNodeFactory {
                                 hints.sync(),
                                 hints.segmentBytes()),
                         repair.withTombstoneAges(
-                                repair.leastAgeMillis() * FACTOR, repair.graceMillis() * FACTOR),
+                                repair.minTombstoneAgeMillis() * FACTOR,
+                                repair.graceMillis() * FACTOR),
                         options.coordinator(),
                         options.membership());
         return delegate.assembly(longer, environment);

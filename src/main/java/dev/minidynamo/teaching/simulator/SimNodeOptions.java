@@ -21,8 +21,8 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
 public final class SimNodeOptions {
 
     /**
-     * The least age of a removed tombstone, and in most plans also the grace. It is longer than the
-     * ages of a request and of a message together, as P7 needs.
+     * The minimum age of a removed tombstone, and in most plans also the grace. It is longer than
+     * the ages of a request and of a message together, as P7 needs.
      */
     public static final long GRACE_MILLIS = 14_000;
 
@@ -136,7 +136,7 @@ public final class SimNodeOptions {
                         /* maxKeysPerSecond= */ tight ? 4 : 2_000,
                         YOUNG_MILLIS,
                         /* requestTimeoutMillis= */ 800,
-                        /* leastAgeMillis= */ graceMillis(comparison),
+                        /* minTombstoneAgeMillis= */ graceMillis(comparison),
                         early ? BEYOND_THE_PLAN_MILLIS : graceMillis(comparison),
                         /* reapPeriodMillis= */ 3_000);
         return new NodeOptions(

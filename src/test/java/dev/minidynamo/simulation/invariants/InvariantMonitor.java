@@ -131,7 +131,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     }
 
     /** Returns the age below which a node must not remove a dead entry. */
-    long leastAgeMillis(SimNode node) {
+    long minTombstoneAgeMillis(SimNode node) {
         return SimNodeOptions.GRACE_MILLIS;
     }
 

@@ -24,7 +24,7 @@ public final class RoomChecker {
     /** Half a segment. A compaction for less is not worth the copying. */
     private static final long MAX_GARBAGE_BYTES = 4 << 10;
 
-    /** The least age and several passes. The last client has ended before this time begins. */
+    /** The minimum age and several passes. The last client has ended before this time begins. */
     private static final long REMOVAL_MILLIS = 30_000;
 
     private RoomChecker() {}

@@ -315,7 +315,7 @@ final class StoreHistoryChecker {
                         : before.deadSinceMillis;
         long age = monitor.timestampChecker().nowMillis() - since;
         InvariantViolation.check(
-                age + REAP_SLACK_MILLIS >= monitor.leastAgeMillis(node)
+                age + REAP_SLACK_MILLIS >= monitor.minTombstoneAgeMillis(node)
                         || PlanQueries.manyClocksAreWrong(monitor.plan()),
                 "I7",
                 () -> node.id + " reaped " + before + " of " + key + " after " + age + " ms");

@@ -134,8 +134,8 @@ public final class StoryMonitor extends InvariantMonitor {
     }
 
     @Override
-    long leastAgeMillis(SimNode node) {
-        return node.last().options().antiEntropy().leastAgeMillis();
+    long minTombstoneAgeMillis(SimNode node) {
+        return node.last().options().antiEntropy().minTombstoneAgeMillis();
     }
 
     /** Reads in one pass, because a story may have many thousands of keys. */

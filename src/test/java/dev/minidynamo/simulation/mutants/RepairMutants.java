@@ -86,7 +86,7 @@ final class RepairMutants {
         all.add(new Mutant("a tombstone is reaped early", options(o -> withAges(o, 2_000, 2_000))));
         all.add(
                 new Mutant(
-                        "the least age of a tombstone is too short",
+                        "the minimum age of a tombstone is too short",
                         options(o -> withAges(o, 2_000, o.antiEntropy().graceMillis())),
                         plan -> plan.seed() >= EarlyRemovalPlanGenerator.FIRST_SEED));
         all.add(
@@ -190,11 +190,12 @@ final class RepairMutants {
         }
     }
 
-    private static NodeOptions withAges(NodeOptions o, long leastAgeMillis, long graceMillis) {
+    private static NodeOptions withAges(
+            NodeOptions o, long minTombstoneAgeMillis, long graceMillis) {
         return MutantSeams.with(
                 o,
                 o.store(),
-                o.antiEntropy().withTombstoneAges(leastAgeMillis, graceMillis),
+                o.antiEntropy().withTombstoneAges(minTombstoneAgeMillis, graceMillis),
                 o.coordinator());
     }
 

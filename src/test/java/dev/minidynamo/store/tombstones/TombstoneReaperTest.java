@@ -172,8 +172,8 @@ class TombstoneReaperTest {
     }
 
     @Test
-    void noRequestOutlivesTheLeastAge() {
-        assertThat(AntiEntropyOptions.of(true, 1_000, 2_048).leastAgeMillis())
+    void noRequestOutlivesTheMinimumAge() {
+        assertThat(AntiEntropyOptions.of(true, 1_000, 2_048).minTombstoneAgeMillis())
                 .isGreaterThan(
                         CoordinatorOptions.of(1).maxOperationMillis()
                                 + CoordinatorOptions.MAX_TIMEOUT_MILLIS

@@ -15,8 +15,8 @@ import dev.minidynamo.store.protocol.BatchAdmissionCheck;
  *     not slowed down
  * @param youngMillis how old a difference must be before it is repaired; a younger one may be a
  *     write under way
- * @param leastAgeMillis how long a tombstone or an expired value stays in any case, so that no
- *     older write of its key is still under way (P7)
+ * @param minTombstoneAgeMillis how long a tombstone or an expired value stays in any case, so that
+ *     no older write of its key is still under way (P7)
  * @param graceMillis how long it stays while that costs little. A node that was down for longer has
  *     to catch up before it answers reads.
  */
@@ -27,7 +27,7 @@ public record AntiEntropyOptions(
         int maxKeysPerSecond,
         long youngMillis,
         long requestTimeoutMillis,
-        long leastAgeMillis,
+        long minTombstoneAgeMillis,
         long graceMillis,
         long reapPeriodMillis) {
 
@@ -45,7 +45,7 @@ public record AntiEntropyOptions(
      * queue to a peer for one timeout, and is accepted for one more minute. The clocks of the
      * writer and the remover may both be off.
      */
-    private static final long LEAST_AGE_MILLIS =
+    private static final long MIN_TOMBSTONE_AGE_MILLIS =
             CoordinatorOptions.MAX_OPERATION_MILLIS
                     + CoordinatorOptions.MAX_TIMEOUT_MILLIS
                     + BatchAdmissionCheck.MAX_AGE_MILLIS
@@ -54,7 +54,7 @@ public record AntiEntropyOptions(
     /** Ten days, as in Cassandra: a node can be down for a week and still keep its folder. */
     private static final long GRACE_MILLIS = 10 * 86_400_000L;
 
-    /** Each pass goes through the whole index, but should add little to the least age. */
+    /** Each pass goes through the whole index, but should add little to the minimum age. */
     private static final long REAP_PERIOD_MILLIS = 30_000;
 
     /** Returns options with the values that operators can set, and the defaults for the others. */
@@ -66,12 +66,12 @@ public record AntiEntropyOptions(
                 MAX_KEYS_PER_SECOND,
                 YOUNG_MILLIS,
                 REQUEST_TIMEOUT_MILLIS,
-                LEAST_AGE_MILLIS,
+                MIN_TOMBSTONE_AGE_MILLIS,
                 GRACE_MILLIS,
                 REAP_PERIOD_MILLIS);
     }
 
-    public AntiEntropyOptions withTombstoneAges(long leastAge, long grace) {
+    public AntiEntropyOptions withTombstoneAges(long minTombstoneAge, long grace) {
         return new AntiEntropyOptions(
                 enabled,
                 intervalMillis,
@@ -79,7 +79,7 @@ public record AntiEntropyOptions(
                 maxKeysPerSecond,
                 youngMillis,
                 requestTimeoutMillis,
-                leastAge,
+                minTombstoneAge,
                 grace,
                 reapPeriodMillis);
     }

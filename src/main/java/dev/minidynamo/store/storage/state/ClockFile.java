@@ -12,7 +12,7 @@ public final class ClockFile {
 
     /**
      * Covers how far the bound in the clock file lies ahead, and a difference between the clocks.
-     * It is far below the least age of a tombstone, by which a consent is older than the time at
+     * It is far below the minimum age of a tombstone, by which a consent is older than the time at
      * which it is given.
      */
     public static final long MARGIN_MILLIS = 5_000;

@@ -34,10 +34,10 @@ public final class UnequalNodesPlanGenerator {
     /** The time by which the nodes have met. */
     private static final int BEGIN_MILLIS = 4_000;
 
-    /** Longer than the least age, so that removals and writes overlap. */
+    /** Longer than the minimum age, so that removals and writes overlap. */
     private static final int FLOW_MILLIS = 22_000;
 
-    /** Leaves the least age and several passes after the last key has died. */
+    /** Leaves the minimum age and several passes after the last key has died. */
     private static final int ACTIVE_MILLIS = 65_000;
 
     private final SimRandom random;

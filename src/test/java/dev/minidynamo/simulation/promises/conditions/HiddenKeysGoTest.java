@@ -141,7 +141,7 @@ class HiddenKeysGoTest {
                                         given.maxKeysPerSecond(),
                                         given.youngMillis(),
                                         given.requestTimeoutMillis(),
-                                        /* leastAgeMillis= */ GRACE,
+                                        /* minTombstoneAgeMillis= */ GRACE,
                                         /* graceMillis= */ minutes(60),
                                         given.reapPeriodMillis()))
                         .stores(store ->

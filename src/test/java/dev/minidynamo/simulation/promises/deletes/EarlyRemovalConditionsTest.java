@@ -49,10 +49,10 @@ import java.util.List;
 class EarlyRemovalConditionsTest {
 
     private static final Key KEY = key(0);
-    private static final long LEAST_AGE = GRACE;
+    private static final long MIN_TOMBSTONE_AGE = GRACE;
 
     /** Every holder has had its turn by then. */
-    private static final long ALL_TURNS = LEAST_AGE + seconds(16);
+    private static final long ALL_TURNS = MIN_TOMBSTONE_AGE + seconds(16);
 
     private Story story;
     private int first;
@@ -63,7 +63,7 @@ class EarlyRemovalConditionsTest {
         story =
                 Story.ofNodes(nodes)
                         .withoutAntiEntropy()
-                        .antiEntropy(given -> given.withTombstoneAges(LEAST_AGE, days(10)))
+                        .antiEntropy(given -> given.withTombstoneAges(MIN_TOMBSTONE_AGE, days(10)))
                         .hints(_ ->
                                 new HintOptions(1 << 20, 1_000, hours(3), SyncMode.ALWAYS, 1 << 10))
                         .stores((node, store) ->
@@ -119,7 +119,7 @@ class EarlyRemovalConditionsTest {
         story.fillDisk(first);
         putSession(key(name));
 
-        story.waitFor(LEAST_AGE);
+        story.waitFor(MIN_TOMBSTONE_AGE);
         assertThat(isGone(key(name))).isFalse();
         story.waitUntil(() -> isGone(key(name)), ALL_TURNS);
     }
@@ -244,12 +244,12 @@ class EarlyRemovalConditionsTest {
 
     /** All copies have the same version, but one has another value, which expires later. */
     @Test
-    void aCartWaitsForTheLeastAgeOfEachCopy() {
+    void aCartWaitsForTheMinimumAgeOfEachCopy() {
         Key cart = cart("ann");
         start(3);
         List<Integer> owners = story.preferenceList(cart);
         int last = owners.getLast();
-        long lifetime = LEAST_AGE - seconds(2);
+        long lifetime = MIN_TOMBSTONE_AGE - seconds(2);
         story.decideFates((_, request) ->
                 request instanceof Request.Write write && write.cell().valueBytes() > 1
                         ? RequestFate.LOST
@@ -257,7 +257,7 @@ class EarlyRemovalConditionsTest {
         story.put(last, cart, expiring(text("milk"), lifetime), w(1));
         story.put(owners.getFirst(), cart, expiring(text("t"), seconds(1)), w(3));
 
-        story.waitFor(lifetime + LEAST_AGE - seconds(2));
+        story.waitFor(lifetime + MIN_TOMBSTONE_AGE - seconds(2));
         assertThat(owners).allMatch(owner -> story.holds(owner, cart));
         story.waitUntil(() -> isGone(cart), ALL_TURNS);
     }
@@ -310,11 +310,11 @@ class EarlyRemovalConditionsTest {
     }
 
     @Test
-    void aNodeThatHasNotCaughtUpAnswersWithNoHintBeyondTheLeastAge() {
+    void aNodeThatHasNotCaughtUpAnswersWithNoHintBeyondTheMinimumAge() {
         start(3);
         loseWritesTo(third);
         story.put(second, KEY, w(2));
-        story.waitFor(LEAST_AGE + seconds(1));
+        story.waitFor(MIN_TOMBSTONE_AGE + seconds(1));
         assertThat(story.node(second).hints().find(KEY)).isNotNull();
 
         story.cut(List.of(second), List.of(first, third));
@@ -332,7 +332,7 @@ class EarlyRemovalConditionsTest {
         story.delete(second, KEY, w(3));
         story.moveClock(first, hours(1));
 
-        story.waitFor(LEAST_AGE - seconds(1));
+        story.waitFor(MIN_TOMBSTONE_AGE - seconds(1));
 
         assertThat(story.holds(second, KEY)).isTrue();
     }
@@ -341,7 +341,7 @@ class EarlyRemovalConditionsTest {
     void theTombstoneOfAClockThatIsBehindOutlastsALateWrite() {
         start(3);
         story.moveClock(second, -minutes(5));
-        story.waitFor(LEAST_AGE + seconds(5));
+        story.waitFor(MIN_TOMBSTONE_AGE + seconds(5));
         story.decideFates((to, request) ->
                 to == third && request instanceof Request.Write write && write.cell().hasValue()
                         ? RequestFate.queuedFor(seconds(4))

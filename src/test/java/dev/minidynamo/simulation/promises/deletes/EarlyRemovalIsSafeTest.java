@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Nodes with the times of production: a grace of ten days, and a least age of four minutes. */
+/** Nodes with the times of production: a grace of ten days, and a minimum age of four minutes. */
 @DisplayName("Dead entries that cost much are removed early, and stay deleted (P7, P9)")
 @Execution(ExecutionMode.CONCURRENT)
 class EarlyRemovalIsSafeTest {
@@ -54,7 +54,7 @@ class EarlyRemovalIsSafeTest {
 
     private Story story;
     private List<Integer> order;
-    private long leastAgeMillis = PRODUCTION.leastAgeMillis();
+    private long minTombstoneAgeMillis = PRODUCTION.minTombstoneAgeMillis();
     private UnaryOperator<StoreOptions> space = store -> store.withMinFreeDiskBytes(Long.MAX_VALUE);
 
     private void start(int nodes) {
@@ -64,7 +64,7 @@ class EarlyRemovalIsSafeTest {
                         .productionTimes()
                         .stores(space)
                         .antiEntropy(times ->
-                                times.withTombstoneAges(leastAgeMillis, times.graceMillis()))
+                                times.withTombstoneAges(minTombstoneAgeMillis, times.graceMillis()))
                         .start();
         order = story.preferenceList(KEY);
     }
@@ -246,8 +246,8 @@ class EarlyRemovalIsSafeTest {
     @ParameterizedTest
     @CsvSource({"false, 20000", "true, 80000"})
     @Tag("slow")
-    void withALeastAgeThatIsTooShortTheValueComesBack(boolean lateHint, long plantedMillis) {
-        leastAgeMillis = plantedMillis;
+    void withAMinimumAgeThatIsTooShortTheValueComesBack(boolean lateHint, long plantedMillis) {
+        minTombstoneAgeMillis = plantedMillis;
         deleteDuringAWrite(lateHint);
         story.mayBreak("I5", "the tombstone is removed while the write is still under way");
         story.waitFor(minutes(3));
@@ -257,7 +257,7 @@ class EarlyRemovalIsSafeTest {
     @Test
     @Tag("slow")
     void aLateReadRepairMeetsTheTombstoneWhateverItsAge() {
-        leastAgeMillis = 10_000;
+        minTombstoneAgeMillis = 10_000;
         start(3);
         story.pauseHints(N1);
         story.decideFates((to, request) ->
