@@ -38,6 +38,16 @@ class CommandLineFlagsTest {
     }
 
     @Test
+    void nodesInheritAllFlagsExceptThoseOfWhichEachGetsItsOwn() {
+        CommandLineFlags flags =
+                new CommandLineFlags(
+                        Map.of("cluster-size", "5", "data-dir", "d", "heap", "1g", "sync", "os"),
+                        List.of("--server.port=1", "--dynamo.listen=a:1", "--dynamo.secret=s"));
+
+        assertThat(flags.inherited()).containsExactly("--sync=os", "--dynamo.secret=s");
+    }
+
+    @Test
     void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
         CommandSpec spec = CommandSpec.create();
         FlagOptions.addTo(spec, ServerFlag.Command.MAIN);

@@ -37,7 +37,10 @@ public final class UnequalNodesPlanGenerator {
     /** Longer than the minimum age, so that removals and writes overlap. */
     private static final int FLOW_MILLIS = 22_000;
 
-    /** Leaves the minimum age and several passes after the last key has died. */
+    /**
+     * The length of the plan. After the last key has expired, its tombstone still has time to reach
+     * the minimum age, and the reaper has time for several passes.
+     */
     private static final int ACTIVE_MILLIS = 65_000;
 
     private final SimRandom random;
