@@ -39,8 +39,7 @@ void main(String[] arguments) throws Exception {
         Files.write(folder.resolve("all.classes"), classesOfCommands());
         run(
                 "-Xshare:dump",
-                "-XX:+AOTClassLinking", // saves linking the classes at each start, as in an AOT
-                                        // cache
+                "-XX:+AOTClassLinking", // saves linking the classes at each start
                 "-XX:SharedClassListFile=all.classes",
                 "-XX:SharedArchiveFile=" + cache,
                 "-cp",
