@@ -3,19 +3,28 @@ package dev.minidynamo.store.antientropy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets comparisons wait while many hints arrive, because they would fetch the same writes a second
- * time. Hints that stop arriving hold nothing up, and endless ones delay a comparison by at most
- * two minutes (P4).
+ * Delays the comparisons of anti-entropy while many hints arrive, because the comparisons would
+ * fetch the same writes a second time. The delay ends when the hints stop arriving, and after two
+ * minutes at the latest (P4).
  */
 final class HintPrecedence {
 
-    /** Fetching fewer writes twice costs little. */
+    /**
+     * The number of hints in a row from which comparisons wait. With fewer hints, it costs little
+     * to fetch their writes twice.
+     */
     static final int MIN_HINTS = 256;
 
-    /** Longer than the timeout of a hint and the pause before its repetition. */
+    /**
+     * The longest gap between two hints that still count as arriving in a row. It is longer than
+     * the timeout of a hint plus the pause before the hint is sent again.
+     */
     static final long MAX_GAP_MILLIS = 3_000;
 
-    /** Enough for all hints that a node may keep for another one. */
+    /**
+     * The longest time for which comparisons wait. It is enough to deliver all hints that one node
+     * may keep for another.
+     */
     static final long MAX_WAIT_MILLIS = 120_000;
 
     private long hintsInARow;

@@ -17,8 +17,8 @@ import dev.minidynamo.store.protocol.BatchAdmissionCheck;
  *     write under way
  * @param minTombstoneAgeMillis how long a tombstone or an expired value stays in any case, so that
  *     no older write of its key is still under way (P7)
- * @param graceMillis how long it stays while that costs little. A node that was down for longer has
- *     to catch up before it answers reads.
+ * @param graceMillis how long a tombstone or an expired value stays if no member needs its space. A
+ *     node that was down for longer has to catch up before it answers reads.
  */
 public record AntiEntropyOptions(
         boolean enabled,
@@ -41,9 +41,11 @@ public record AntiEntropyOptions(
     private static final long REQUEST_TIMEOUT_MILLIS = 2_000;
 
     /**
-     * About four minutes. A request may send a cell for two of them. The cell can then wait in the
-     * queue to a peer for one timeout, and is accepted for one more minute. The clocks of the
-     * writer and the remover may both be off.
+     * The default minimum age of a tombstone, about four minutes. This is the longest time for
+     * which an older write can be under way. A request may send its cell for two minutes. The cell
+     * can then wait in the queue to a peer for one timeout, and the peer accepts it for one more
+     * minute. In addition, the clocks of the writer and of the node that removes the tombstone may
+     * both be off.
      */
     private static final long MIN_TOMBSTONE_AGE_MILLIS =
             CoordinatorOptions.MAX_OPERATION_MILLIS
@@ -54,7 +56,11 @@ public record AntiEntropyOptions(
     /** Ten days, as in Cassandra: a node can be down for a week and still keep its folder. */
     private static final long GRACE_MILLIS = 10 * 86_400_000L;
 
-    /** Each pass goes through the whole index, but should add little to the minimum age. */
+    /**
+     * The time between two passes that look for tombstones to remove. It is not shorter because
+     * each pass goes through the whole index, and not longer because a tombstone that has reached
+     * the minimum age has to wait for the next pass.
+     */
     private static final long REAP_PERIOD_MILLIS = 30_000;
 
     /** Returns options with the values that operators can set, and the defaults for the others. */

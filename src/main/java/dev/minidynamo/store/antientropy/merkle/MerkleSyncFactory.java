@@ -47,7 +47,11 @@ public final class MerkleSyncFactory {
                 nodeContext, peer, walk, wanted, store, requests, options, this::onPulled);
     }
 
-    /** Clients that keep writing would otherwise let a round that never ends seem to advance. */
+    /**
+     * Counts a fetched cell as missed, unless it is so young that its write may still be under way.
+     * If young cells counted, clients that keep writing would make a round that never ends seem to
+     * advance.
+     */
     private void onPulled(Cell cell) {
         long ageMillis = failureDetector.clusterMillis() - cell.version().wallMillis();
         missedCellsFetched += Math.abs(ageMillis) >= options.youngMillis() ? 1 : 0;
