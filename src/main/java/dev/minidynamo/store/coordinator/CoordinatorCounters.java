@@ -77,7 +77,10 @@ public final class CoordinatorCounters {
         writeLatency.record(nanos);
     }
 
-    /** A false condition is an ordinary answer, so it does not count among the failed writes. */
+    /**
+     * Counts a conditional write, and counts it as a strict write too unless its condition was
+     * false. A false condition is an ordinary answer, so it must not count among the failed writes.
+     */
     public void countConditionalWrite(WriteOutcome outcome, long nanos) {
         conditionalWrites = conditionalWrites.plus(outcome);
         if (!(outcome instanceof WriteOutcome.ConditionFailed)) {

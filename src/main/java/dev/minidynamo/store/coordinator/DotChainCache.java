@@ -14,12 +14,13 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * The {@link DotChains} of the keys that were last written through this node. They are only in
- * memory. The next write of a forgotten key begins a new chain, with a number that the key has not
- * had.
+ * The {@link DotChains} of the keys that were last written through this node. A chain is a series
+ * of writes in which each replaces the one before, and it is identified by a number; see {@link
+ * Siblings}. The chains are only in memory. If the cache has forgotten a key, the next write of
+ * that key begins a new chain, with a number that the key has not had.
  *
- * <p>The numbers are random, but many keys begin with the same one. So the index of the store,
- * which has a table of all numbers, stays small.
+ * <p>The numbers of the chains are random, but many keys use the same number for their first chain.
+ * This keeps the index of the store small, because the index has a table of all numbers in use.
  */
 public final class DotChainCache {
 
@@ -52,7 +53,11 @@ public final class DotChainCache {
         }
     }
 
-    /** Stops counting the hints of these keys, because one of their owners is back. */
+    /**
+     * Resets, for these keys, the count of the values that this node has sent as hints while no
+     * owner could take them; see {@link SiblingWriteRound}. It is called when an owner of the keys
+     * is up again.
+     */
     void forgetHints(Predicate<Key> ofKeys) {
         byKey.replaceAll((key, chains) ->
                 chains.hasHints() && ofKeys.test(key) ? chains.withoutHints() : chains);
@@ -84,7 +89,10 @@ public final class DotChainCache {
         }
     }
 
-    /** A key whose chains were all withdrawn still takes memory. */
+    /**
+     * Returns how much a key counts toward the size of the cache: the number of its chains, but at
+     * least 1. A key whose chains were all withdrawn still takes memory.
+     */
     private static int sizeOf(DotChains chains) {
         return Math.max(1, chains.all().size());
     }

@@ -46,7 +46,10 @@ final class ReadRepairer {
         transport.send(stale, write, Priority.CLIENT, timeoutMillis, _ -> repairsInFlight--);
     }
 
-    /** Counts a repair by a strict request, unless it may only have overtaken the write itself. */
+    /**
+     * Counts the write-back of a strict read as a repair. A very young version does not count,
+     * because the replica may only have lacked it because its write was still under way.
+     */
     void countWriteBack(Cell newest) {
         if (!isYoung(newest)) {
             counters.repairs++;

@@ -104,7 +104,8 @@ public final class ReadRound extends RequestRound {
         if (quorum() == VoteCount.State.IMPOSSIBLE) {
             return List.of();
         }
-        // The local replica answers in the next task, unless it has to copy the key first.
+        // The other owners are asked in the next task. By then the local replica has answered,
+        // unless it has to copy the key first.
         return List.of(self.prepareSend(request(), nowNanos), new RoundAction.SetTimer(0));
     }
 

@@ -62,7 +62,8 @@ final class SiblingPut extends Put {
             writeIfReachable();
             return;
         }
-        int w = replicas.config().w(); // This write may need fewer copies.
+        // The read uses the W of the cluster, because the W of this write may be lower.
+        int w = replicas.config().w();
         ReadRound round = ReadRound.ofValues(key, replicas, w, w);
         readRound = round;
         Runnable onQuorum =

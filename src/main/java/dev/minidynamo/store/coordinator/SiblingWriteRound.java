@@ -18,10 +18,12 @@ import java.util.List;
 /**
  * Sends a client's write of a key that keeps {@link Siblings} to the replicas.
  *
- * <p>Only the owners know whether the key is full, and they accept every hint, because its write
- * may have been acknowledged. So hints wait until an owner has accepted the write. Example: all
- * owners are slow. If fallbacks stood in for them, each write would be acknowledged before the
- * refusals arrive, and the key would grow without limit.
+ * <p>Normally, hints are sent only after an owner has accepted the write. The reason is that only
+ * the owners know whether the key is full, which means that it has reached its limit of values or
+ * bytes. They can refuse a client's write for this reason, but not a hint, because the write in a
+ * hint may have been acknowledged. Example: all owners are slow. If fallbacks stood in for them,
+ * each write would be acknowledged before the refusals arrive, and the key would grow without
+ * limit.
  *
  * <p>If no owner can take the write, the coordinator decides alone. It sends hints until the values
  * that it has added in this way would fill a key.

@@ -23,8 +23,8 @@ import java.util.List;
  * <p>A write can move while the members answer. Example: n1 lacks it, n4 then delivers its hint to
  * n1 and deletes it, and so n4 lacks it too. But a write only moves from a hint to a store, and
  * from the store of another node to those of the owners; and its source keeps it until it has
- * arrived. So the round follows this way, in three passes: it asks all members, then those that are
- * no owners, and then the owners.
+ * arrived. So the round asks in the order in which a write moves, in three passes: first all
+ * members, then those that are not owners, and then the owners.
  */
 final class SweepRound extends RequestRound {
 

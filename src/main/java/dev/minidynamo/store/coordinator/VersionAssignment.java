@@ -10,9 +10,10 @@ import java.util.function.Consumer;
  * The step in which a write gets its version. It waits until this node may assign one; see {@link
  * VersionSource}.
  *
- * <p>The client's deadline is compared with the version, because the node can be paused at any
- * moment before. Example: a write of a waits at the paused n1. Its client repeats it at n2 after
- * the deadline, and then writes b. If n1 gave a its version now, a would win.
+ * <p>The write is refused if the time of its version is after the client's deadline. An earlier
+ * check would not be enough, because the node can be paused at any moment before it assigns the
+ * version. Example: a write of the value A waits at n1, which is paused. After the deadline, the
+ * client repeats the write at n2, and then writes B. If n1 now gave A a version, A would replace B.
  */
 public final class VersionAssignment {
 
@@ -60,7 +61,9 @@ public final class VersionAssignment {
     }
 
     /**
-     * If this node's clock is behind, its version can be too, so the cluster's time also counts.
+     * Returns by how many milliseconds a write has missed its deadline; 0 or less if it is in time.
+     * It uses the later of the version's time and the cluster's time, because the version can be
+     * behind if this node's clock is.
      */
     private long lateMillis(Version version) {
         return Math.max(version.wallMillis(), versionSource.nowMillis()) - options.deadlineMillis();

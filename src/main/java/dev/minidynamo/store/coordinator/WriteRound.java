@@ -123,7 +123,8 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     @Override
     VoteCount.State quorum() {
         if (!uncountedHints.isEmpty() && !isExpired()) {
-            // Waits for these hints, because the answer to the client reports them.
+            // The round waits for the hints that do not count toward W, because the answer to the
+            // client reports them.
             return VoteCount.State.PENDING;
         }
         int filled = filled();
@@ -132,7 +133,8 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
                         participants, node -> fillsPlace(node) || mayFillPlace(node));
         VoteCount.State state = new VoteCount(filled, reachable - filled, needed).state();
         if (state == VoteCount.State.IMPOSSIBLE && !isOver() && hasOnlyDeclinesSoFar()) {
-            // If the others decline too, the client can be told that the write will never appear.
+            // W cannot be reached, but the round waits for the remaining replicas. If they decline
+            // too, the client can be told that the write will never appear.
             return VoteCount.State.PENDING;
         }
         return state;
@@ -179,7 +181,10 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     // ---- hints for owners that did not store the write
 
-    /** Without a fallback, nothing can be done about a silent node until it times out. */
+    /**
+     * Returns the action that sets a timer to look for silent nodes. Returns no action if no
+     * fallback is left, because then nothing can be done about a silent node until it times out.
+     */
     private List<RoundAction> silenceTimer() {
         return fallbacks.isEmpty()
                 ? List.of()
@@ -187,8 +192,10 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     }
 
     /**
-     * Whether a node has failed and should get the write later. If it has refused the timestamp as
-     * too far ahead, that depends on the other owners: if all refuse it, nothing is left behind.
+     * Whether a node has failed and should get the write later, through a hint. A node that has
+     * refused the write as a conflict gets no hint. If a node has refused the timestamp as too far
+     * ahead, the decision waits until all nodes have answered or failed. If all have declined the
+     * write, no hint is sent, so that the write never appears.
      */
     private boolean needsHint(RoundParticipant node) {
         return node.hasFailed()
@@ -225,7 +232,8 @@ public sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         participants.add(fallback);
         List<RoundAction> actions = new ArrayList<>(List.of(fallback.prepareSend(hint, nowNanos)));
         if (missing.hasFailed() && !isClientAnswered()) {
-            // The timer that is running may end too early to find this fallback silent.
+            // The fallback needs a timer of its own, because the running timer may end before the
+            // fallback has been silent for long enough.
             actions.addAll(silenceTimer());
         }
         return actions;

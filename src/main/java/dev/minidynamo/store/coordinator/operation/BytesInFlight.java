@@ -61,9 +61,11 @@ public final class BytesInFlight {
         }
 
         /**
-         * Adds a cell that was read; returns false if there is no memory for it. A request that
-         * already holds a value goes on, so that it can free the memory. A tentative request leaves
-         * half of the memory to the others.
+         * Adds the bytes of a cell that was read; returns false if there is no memory for it. A
+         * tentative request is refused a value once half of the memory is in use, which leaves the
+         * rest to other requests. Any other request is refused only a large value, and only if the
+         * memory is full and the request holds no value yet. A request that holds a value goes on,
+         * so that it can end and free its memory.
          */
         public boolean tryAdd(Cell cell, boolean tentative) {
             boolean refused =
@@ -78,8 +80,8 @@ public final class BytesInFlight {
         }
 
         /**
-         * Adds bytes that {@link #releaseAttempt} keeps, and that {@link #tryAdd} does not count as
-         * a held value.
+         * Adds bytes that stay counted until {@link #release}, even if the request begins again.
+         * For {@link #tryAdd}, they do not count as a value that the request holds.
          */
         public void addUntilRelease(long valueBytes) {
             lastingBytes += valueBytes;

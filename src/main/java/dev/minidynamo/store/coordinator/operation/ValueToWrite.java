@@ -24,7 +24,9 @@ public record ValueToWrite(byte[] bytes, String contentType, long ttlMillis, lon
 
     private long expiry(long nowMillis) {
         if (expiresAtMillis != Cell.NEVER) {
-            // The grace of an expired value begins at its expiry, so this is never in the past.
+            // An expiry in the past is moved to just after the present. The grace period of an
+            // expired value begins at its expiry, so the value could otherwise be removed too
+            // early.
             return Math.max(expiresAtMillis, nowMillis + 1);
         }
         return ttlMillis == 0 ? Cell.NEVER : nowMillis + ttlMillis;
