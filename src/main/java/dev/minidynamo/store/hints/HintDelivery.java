@@ -42,8 +42,9 @@ final class HintDelivery {
     private static final long TIMEOUT_MILLIS = 2_000;
 
     /**
-     * While a target is down, its hints are searched for those that have become too old. A search
-     * that finds none is repeated this often within the maximum age of a hint: every 30 seconds.
+     * Determines how often the hints for a target that is down are searched for those that have
+     * become too old. After a search that finds none, the next one waits for the maximum age of a
+     * hint divided by this number, which is 30 seconds by default.
      */
     private static final int SEARCHES_PER_MAX_AGE = 360;
 
@@ -112,14 +113,20 @@ final class HintDelivery {
         resume();
     }
 
-    /** Delivers a new hint at once if that is possible. Otherwise, it causes no work. */
+    /**
+     * Starts the delivery of a new hint if the target is up and delivery is not paused. Otherwise,
+     * it does nothing.
+     */
     void onStored() {
         if (isDeliverable()) {
             proceed();
         }
     }
 
-    /** Searches all hints, because some may have become due by a command. */
+    /**
+     * Starts a search of all hints without waiting for the next period. This is needed after an
+     * operator has dropped the hints for the target.
+     */
     void searchNow() {
         nextLeaf = 0;
         nextSearchMillis = Long.MIN_VALUE;

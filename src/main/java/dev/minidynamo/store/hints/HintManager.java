@@ -75,7 +75,11 @@ public final class HintManager {
     public enum Loss {
         /** The hints are at their limit, or switched off. */
         OVERFLOWED,
-        /** The write is older than {@link HintOptions#maxAgeMillis}, or its key is dead. */
+        /**
+         * The write is older than {@link HintOptions#maxAgeMillis}. Or the hint was dropped because
+         * it is a dead entry that is being removed, or because its value may have been deleted
+         * while this node was away.
+         */
         EXPIRED,
         /** The target cannot read the hint. */
         SET_ASIDE,
@@ -227,7 +231,8 @@ public final class HintManager {
             target.delivery.proceed();
             if (target.queue.isObsolete()) {
                 targets.remove(target.id);
-                // A new log for the target would have the same directory.
+                // New hints for the target wait until the old log is deleted, because a new log
+                // would use the same directory.
                 waiting.put(target.id, new ArrayList<>());
                 target.close(() -> deleteLog(target.id));
             }

@@ -7,7 +7,7 @@ import dev.minidynamo.store.storage.IndexedCellLog;
 
 import java.util.function.Consumer;
 
-/** The hints for one target, as the removal of dead entries sees them. */
+/** Gives the removal of tombstones and expired values access to the hints for one target. */
 public interface TargetHints extends DroppableCells {
 
     /** Returns the log of the hints. Callers only read from it. */
