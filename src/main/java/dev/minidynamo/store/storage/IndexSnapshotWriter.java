@@ -103,7 +103,8 @@ final class IndexSnapshotWriter {
     }
 
     /**
-     * Asks for a snapshot once the disk has room, because the index has changed without a record.
+     * Requests a snapshot, which is written once the disk has room. It is needed if the index has
+     * changed without a record in the log.
      */
     void markDue() {
         markedDue = true;
@@ -133,7 +134,8 @@ final class IndexSnapshotWriter {
             return;
         }
         running = true;
-        // A later mark needs another snapshot, because its bucket may have been copied already.
+        // If markDue is called from now on, another snapshot is needed, because this one may
+        // already have copied the bucket that has changed.
         servesMark = markedDue;
         markedDue = false;
         // An entry stays in the index, and so in the snapshot, until its removal is synced. So the

@@ -94,7 +94,9 @@ public final class SetAsideFolder {
     }
 
     private boolean write(List<KeyCell> cells, boolean spaceShort) throws IOException {
-        if (spaceShort) { // What is free may be the reserve, which the drop itself needs.
+        if (spaceShort) {
+            // Any free space may come from the reserve, which is needed to drop the values from the
+            // store.
             throw new DiskFullException("the disk is full");
         }
         List<byte[]> payloads =

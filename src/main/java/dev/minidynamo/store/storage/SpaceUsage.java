@@ -18,10 +18,16 @@ public record SpaceUsage(
         long deadRecordBytes,
         boolean diskNearlyFull) {
 
-    /** With the smallest default heap, a quarter of the memory is about 300,000 short keys. */
+    /**
+     * The share of the memory for keys, or of the log records, above which the cost of dead entries
+     * is high. With the smallest default heap, a quarter of the memory is about 300,000 short keys.
+     */
     private static final double MAX_CHEAP_SHARE = 0.25;
 
-    /** Two segments. Up to this size, dead records are cheap even if the log has nothing else. */
+    /**
+     * The size, two segments, up to which dead records do not make the cost high, even if the log
+     * has nothing else.
+     */
     private static final long MAX_CHEAP_RECORD_BYTES = 64 << 20;
 
     public DeadEntryCost deadEntryCost() {

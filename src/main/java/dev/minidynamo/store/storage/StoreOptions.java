@@ -28,7 +28,11 @@ public record StoreOptions(
     /** Two segments: a compaction on a full disk copies into one, and deletes use the other. */
     private static final long RESERVE_BYTES = 64 << 20;
 
-    /** No limit, with room for the share by which urgent keys may exceed it. */
+    /**
+     * The value of {@code indexBytes} that stands for no limit. It is less than {@link
+     * Long#MAX_VALUE}, so that adding the share by which deletes may exceed the limit does not
+     * overflow.
+     */
     public static final long UNLIMITED_INDEX_BYTES = Long.MAX_VALUE / 2;
 
     /** Bounds the part of the log that a start has to replay. */
@@ -40,7 +44,10 @@ public record StoreOptions(
     /** The check is cheap, and the log grows by only a few segments in this time. */
     private static final long MAINTENANCE_MILLIS = 5_000;
 
-    /** A list reads whole blocks, and smaller ones would take more memory. */
+    /**
+     * The default of {@code maxBlockKeys}. Larger blocks would slow down lists, which read whole
+     * blocks, and smaller blocks would take more memory.
+     */
     private static final int MAX_BLOCK_KEYS = 128;
 
     /**

@@ -140,8 +140,9 @@ public final class StoreQueries {
     }
 
     /**
-     * Whether versions have passed a time, and most dead entries are tombstones, which age by their
-     * versions.
+     * Whether most dead entries may be tombstones with a version after {@code millis}. This is an
+     * estimate: it is true if the store has had any version after that time, and most of its dead
+     * entries are tombstones. Unlike an expired value, a tombstone gets its age from its version.
      */
     public boolean mayHaveMostlyDeletesAfter(long millis) {
         return index.maxTimestamp() > Version.timestampOf(millis)

@@ -113,7 +113,8 @@ public final class StoreUpkeep {
     }
 
     /**
-     * Returns the cost by the {@link #space} of a few seconds ago, because each message needs it.
+     * Returns the cost of the dead entries, as computed from {@link #space} a few seconds ago. The
+     * value is cached, because the header of each message contains it.
      */
     public DeadEntryCost deadEntryCost() {
         return deadEntryCost;

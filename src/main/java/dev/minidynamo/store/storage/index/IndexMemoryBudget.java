@@ -46,7 +46,10 @@ public final class IndexMemoryBudget {
         return indexes.stream().mapToLong(index -> index.bytesOf(index.dead(wallMillis))).sum();
     }
 
-    /** Whether only the last tenth is free, which hints leave to new keys if they can. */
+    /**
+     * Whether more than nine tenths of the memory are in use. The rest is meant for new keys, so
+     * the node then gives up the hints that it can do without.
+     */
     public boolean isNeededForKeys() {
         return bytes() > maxBytes / 10 * 9;
     }

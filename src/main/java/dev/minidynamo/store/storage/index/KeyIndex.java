@@ -50,7 +50,10 @@ public final class KeyIndex {
     private final Map<Long, Long> liveBytesBySegment = new HashMap<>();
     private final ExpiriesPerSecond expiries = new ExpiriesPerSecond();
 
-    /** Only an index of hints has these counts. A store keeps its entries for years. */
+    /**
+     * The number of entries for each second in which they were written; null in the index of a
+     * store. A store keeps its entries for years, so it would need too many counts.
+     */
     private final @Nullable WritesPerSecond writeTimes;
 
     /** Null while the log is opened, because ordering all keys at once is faster. */
@@ -72,8 +75,8 @@ public final class KeyIndex {
     private long hiddenTombstones;
 
     /**
-     * Hidden values that expire are dead from the start, so they need no place among the {@link
-     * #expiries}.
+     * The totals of the hidden keys whose values expire. Such values count as dead from the start,
+     * so they are not included in {@link #expiries}.
      */
     private EntryTotals deadHidden = EntryTotals.NONE;
 
@@ -379,7 +382,7 @@ public final class KeyIndex {
         }
     }
 
-    /** Returns how often an entry has changed, as its listeners see it. */
+    /** Returns the number of changes of entries that have been reported to the listeners so far. */
     long changes() {
         return changes;
     }

@@ -11,9 +11,13 @@ import dev.minidynamo.store.storage.wal.SegmentedLog;
 public final class ClockFile {
 
     /**
-     * Covers how far the bound in the clock file lies ahead, and a difference between the clocks.
-     * It is far below the minimum age of a tombstone, by which a consent is older than the time at
-     * which it is given.
+     * The time by which the clock file must be ahead of the consent in the {@link HorizonFile}. If
+     * it is not, the next start takes the folder for a backup.
+     *
+     * <p>The margin allows for the bound of the timestamps, which lies ahead of the wall clock, and
+     * for a difference between the clocks. A folder in normal use meets it easily, because the time
+     * that a node consents to lies in the past by about the minimum age of a tombstone, which is
+     * far more.
      */
     public static final long MARGIN_MILLIS = 5_000;
 

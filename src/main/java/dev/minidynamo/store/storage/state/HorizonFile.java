@@ -25,7 +25,10 @@ public final class HorizonFile {
     private Horizon own;
     private Horizon durable;
 
-    /** The content for the file: the latest horizon whose consent the clock file covers. */
+    /**
+     * The content for the file. This is the latest horizon for which the clock file on disk has
+     * reached the time that its consent requires; see {@link #minAliveMillis}.
+     */
     private Horizon covered;
 
     public HorizonFile(
@@ -58,8 +61,9 @@ public final class HorizonFile {
     }
 
     /**
-     * Returns the time that the clock file must have reached, or else the next start takes the
-     * folder for a backup. A clock that is minutes behind does not reach it.
+     * Returns the earliest time that the clock file may contain, given this node's consent. With an
+     * earlier time, the next start would take the folder for a backup. The wall clock alone is not
+     * enough, because it may be minutes behind.
      */
     public long minAliveMillis() {
         return own.consented() + ClockFile.MARGIN_MILLIS;
@@ -91,7 +95,9 @@ public final class HorizonFile {
     }
 
     /**
-     * Another program may have taken the reserve, and no member can remove without this consent.
+     * Writes the file. If the disk is full and the reserve is gone, overwrites the existing file in
+     * place, which usually needs no space. Another program may have taken the space of the reserve,
+     * and no member can remove tombstones until this node's consent is on disk.
      */
     private static void write(ChecksummedFile file, byte[] body, DiskSpaceReserve reserve)
             throws IOException {
@@ -106,8 +112,9 @@ public final class HorizonFile {
     }
 
     /**
-     * Runs {@code done} once the own horizon is on disk. A new consent is written after the clock
-     * file, because a start takes a consent that is later than this file for the sign of a backup.
+     * Runs {@code done} once the own horizon is on disk. For a new consent, the clock file is
+     * written first. If a start found a consent that is later than the clock file, it would take
+     * the folder for a backup.
      */
     public void whenDurable(Runnable done) {
         Horizon current = own;

@@ -26,10 +26,13 @@ public final class DiskSpaceReserve {
     /** Writes resume within this time after an operator has freed space. */
     private static final long PROBE_MILLIS = 1000;
 
-    /** Logs leave one part in so many to the small files of the node: 256 KiB in production. */
+    /**
+     * The size of the reserve, divided by this number, is the space that logs leave free for the
+     * node's small files: 256 KiB in production.
+     */
     private static final long SMALL_FILES_DIVISOR = 256;
 
-    /** They leave at least this much, unless the reserve is tiny. */
+    /** The minimum space that logs leave free for the small files, unless the reserve is tiny. */
     private static final long MIN_SMALL_FILES_BYTES = 4 << 10;
 
     private final NodeEnvironment environment;
@@ -108,15 +111,18 @@ public final class DiskSpaceReserve {
     }
 
     /**
-     * Whether a compaction may go on to copy so many bytes. If they do not fit into the rest of the
-     * reserve, it would free nothing, and would take the space that deletes and the ends of hints
-     * need.
+     * Whether a compaction may go on to copy so many bytes. On a full disk, they must fit into the
+     * rest of the reserve. Otherwise, the compaction would free nothing, and would take the space
+     * that is needed to delete keys and to remove hints.
      */
     public boolean mayCopy(long bytes) {
         return !isShort() || options.reserveBytes() == 0 || bytes <= bytesForRecords();
     }
 
-    /** Returns what is left besides the copy of a whole segment; negative if that does not fit. */
+    /**
+     * Returns how many bytes of the reserve would be left for records after a compaction has copied
+     * a whole segment; negative if the copy does not fit.
+     */
     public long bytesBesidesASegment() {
         return bytesForRecords() - options.segmentBytes();
     }
@@ -169,7 +175,10 @@ public final class DiskSpaceReserve {
                 });
     }
 
-    /** Keeps ordinary records from taking the space of the reserve, if a job has deleted it. */
+    /**
+     * Treats the disk as full if a job on a worker has deleted the reserve. This keeps ordinary
+     * records from taking the space of the reserve.
+     */
     void checkIfDeleted() {
         if (file.wasDeleted()) {
             apply(Event.DISK_FULL);

@@ -31,7 +31,10 @@ import java.util.function.Supplier;
  */
 public final class SegmentedLog {
 
-    /** A full disk seldom has room again sooner. */
+    /**
+     * The pause before a sync that a full disk has refused is tried again. A full disk seldom has
+     * room again sooner.
+     */
     private static final long SYNC_RETRY_MILLIS = 1_000;
 
     /** Enough for a 99th percentile, and few enough to show the present state of the disk. */
@@ -117,8 +120,9 @@ public final class SegmentedLog {
     }
 
     /**
-     * Whether every record should be synced, but the full disk has refused this for those that were
-     * found at the start. Nothing may be acknowledged on their account.
+     * Whether the records that were found at the start still have to be synced, because the disk
+     * was full. This applies only to {@link SyncMode.Always}. Until they are synced, no write may
+     * be acknowledged on the grounds that the log already has it.
      */
     public boolean owesSync() {
         return options.sync() instanceof SyncMode.Always && !isSynced();
@@ -313,7 +317,8 @@ public final class SegmentedLog {
     }
 
     /**
-     * These tasks wait only for records written before the last sync: the worker works in order.
+     * Runs the tasks that wait for a sync. The worker does its jobs in order, so the last sync has
+     * covered all records for which these tasks wait.
      */
     private void runAfterSync() {
         List<Runnable> callbacks = List.copyOf(afterSync);
