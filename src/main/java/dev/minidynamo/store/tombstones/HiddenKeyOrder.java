@@ -8,7 +8,10 @@ import dev.minidynamo.store.storage.index.IndexEntry;
 
 import java.util.List;
 
-/** The order in which the entries of a key with conditional writes go: its tombstone is last. */
+/**
+ * Determines the order in which the dead entries of a key with conditional writes are removed. The
+ * key's own tombstone is removed last, after its ballot and its proposal.
+ */
 final class HiddenKeyOrder {
 
     private HiddenKeyOrder() {}
@@ -32,10 +35,13 @@ final class HiddenKeyOrder {
     }
 
     /**
-     * Returns a dead entry, or the cleared proposal that has to go before it if it is a ballot. A
-     * tombstone ages by its version, which is in the future after the clocks were ahead. But a
-     * cleared proposal is at least as old as the key's last ballot, whose expiry shows the real
-     * time.
+     * Returns the entry to remove next, given a dead entry that is old enough. Usually this is the
+     * entry itself. For a ballot, it is the tombstone of the key's proposal, if that is not newer
+     * than the ballot and yet seems too young to be removed.
+     *
+     * <p>A tombstone gets its age from its version, which is in the future if the clocks were
+     * ahead. But the tombstone of a proposal is at least as old as the key's last ballot, and the
+     * expiry of that ballot shows the real time.
      */
     static IndexEntry nextToRemove(IndexedCellLog cells, IndexEntry dead, long deadBeforeMillis) {
         if (HiddenKey.roleOf(dead.key()) != HiddenKey.BALLOT) {

@@ -51,12 +51,15 @@ final class RemovalProposer {
     }
 
     /**
-     * Returns a time after the versions of all tombstones that were removed without a record. No
-     * tombstone is removed while a member is down, so the time since this folder's last use does
-     * not count. A backup that is only looked at thus reports no removal from after it was taken.
-     *
-     * <p>Releases without a horizon removed only after the grace. A backup may have seen early
+     * Returns a time after the versions of all tombstones that may have been removed without a
+     * record in this folder's horizon. This is the time of the folder's last use, minus the age
+     * that a tombstone had to reach. For a folder of a release without horizons, that age is the
+     * grace period. For a backup, it is the minimum age, because there may have been early
      * removals.
+     *
+     * <p>The time since the folder's last use does not count, because no tombstone is removed while
+     * a member is down. So a backup that is started only to look at its data reports no removal
+     * from after it was taken.
      */
     private long latestUnrecordedRemoval() {
         long lastAlive = clockFile.lastAliveMillis();
@@ -66,10 +69,13 @@ final class RemovalProposer {
     }
 
     /**
-     * Agrees on a removal without tombstones if this folder has no record of its removals, because
-     * it is from an older release or a backup. A backup does so only if most folders are like it.
-     * Otherwise, it may be the first of several that are restored into a new cluster, and the next
-     * ones would have to drop their old values.
+     * Makes the members agree on a removal that contains no tombstones, if this folder has no
+     * record of its past removals. The time of this removal then stands for all of them. A folder
+     * lacks the record if it is from an older release or from a backup.
+     *
+     * <p>A backup does this only if most members lack the record too. Otherwise, it may be the
+     * first of several backups that are restored into a new cluster, and the removal would make the
+     * next ones drop their old values.
      */
     void coverUnrecordedRemovals(List<NodeId> members, Runnable next) {
         if (horizon.own().isKnown() || horizon.highest().removed() > 0) {

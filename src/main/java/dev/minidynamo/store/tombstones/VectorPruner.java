@@ -33,7 +33,10 @@ import java.util.function.BooleanSupplier;
  */
 final class VectorPruner {
 
-    /** Longer than a write can be under way, and than clocks can differ. */
+    /**
+     * The minimum age of an entry of a version vector before the floor replaces it. It is longer
+     * than a write can be under way, and than clocks can differ.
+     */
     private static final long MIN_AGE_MILLIS = 600_000;
 
     /** Few, because pruning keeps several copies of each key in memory. */
@@ -109,7 +112,10 @@ final class VectorPruner {
                 });
     }
 
-    /** A node that has to catch up may answer with only a part of what it holds. */
+    /**
+     * Whether a reply shows all that a member holds of the key. A node that has to catch up may
+     * answer with only a part of it.
+     */
     private boolean isCompleteReply(NodeId member, Reply reply) {
         return (reply instanceof Reply.Found || reply instanceof Reply.Missing)
                 && failureDetector.mayAnswer(member);

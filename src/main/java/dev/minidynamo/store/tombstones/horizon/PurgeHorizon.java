@@ -14,9 +14,11 @@ import java.util.TreeMap;
 /**
  * The {@link Horizon} of this node, and the horizons of the peers.
  *
- * <p>No tombstone is removed before every member has its consent on disk. So a node that was only
- * away has consented to every removal. A node that hears of a removal after its consent is
- * <b>behind</b>: its folder has gone back in time, and may hold values whose tombstones are gone.
+ * <p>Each removal of tombstones has a time, which is later than the versions that it removes. A
+ * node's <b>consent</b> is the time of the latest removal to which it has agreed. No tombstone is
+ * removed before every member has its consent on disk. So a node that was only away has consented
+ * to every removal. A node that hears of a removal after its consent is <b>behind</b>: its folder
+ * has gone back in time, and may hold values whose tombstones are gone.
  *
  * <p>Example: n1 is backed up with the consent 5. A key is deleted, all members consent to 9, and
  * the tombstone is removed. When n1 starts from the backup, its peers report the removal 9.
@@ -149,7 +151,10 @@ public final class PurgeHorizon {
         }
     }
 
-    /** Records that no removal of an older release has to be covered for this folder. */
+    /**
+     * Records that the horizon of this folder counts as {@linkplain Horizon#isKnown known}, so that
+     * the members need not agree on a time for its unrecorded removals.
+     */
     public void markKnown() {
         set(new Horizon(own().consented(), Math.max(0, own().removed())));
     }
