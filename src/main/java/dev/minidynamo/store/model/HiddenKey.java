@@ -20,7 +20,10 @@ public enum HiddenKey {
     /** Holds the next cell until the key itself has that cell. */
     PROPOSAL('p');
 
-    /** 0xFF occurs in no UTF-8 text, and the eight random bytes protect binary keys. */
+    /**
+     * The prefix of all hidden keys. No text key begins with it, because 0xFF occurs in no UTF-8
+     * text. The other eight bytes are random, so that a binary key is unlikely to begin with it.
+     */
     private static final byte[] PREFIX = {
         (byte) 0xff, (byte) 0xc4, 0x1d, (byte) 0x9e, 0x73, (byte) 0xb2, 0x58, (byte) 0xe6, 0x0f
     };
@@ -36,7 +39,11 @@ public enum HiddenKey {
     /** All keys with the reserved prefix. */
     public static final KeyRange RESERVED = KeyRange.ofPrefix(PREFIX);
 
-    /** Longer than a hint usually waits, and shorter than the minimum age of a removed entry. */
+    /**
+     * How long a cell of a hidden key must have been dead before it counts as the last cell of that
+     * key; see {@link #mayUseReserve}. This is longer than a hint usually waits, and shorter than
+     * the minimum age at which a dead entry is removed.
+     */
     private static final long QUIET_MILLIS = 10_000;
 
     private final byte letter;
@@ -96,10 +103,11 @@ public enum HiddenKey {
     }
 
     /**
-     * Whether a cell of a hidden key may use the reserve of a full disk. Each conditional write
-     * stores dead cells, which would soon leave no reserve for deletes. So a cell must clear a
-     * proposal, or be the last one of a key that has become quiet, which all owners need before
-     * they can remove it.
+     * Whether a cell of a hidden key may use the reserve of a full disk. Most cells may not,
+     * because each conditional write stores dead cells, which would soon leave no reserve for
+     * deletes. There are two exceptions. The first is a tombstone that clears a proposal. The
+     * second is a cell that has been dead for some seconds, and so is probably the last one of its
+     * key. All owners need that cell before they can remove it.
      */
     public static boolean mayUseReserve(Cell cell, boolean replacesLastingValue, long nowMillis) {
         return replacesLastingValue

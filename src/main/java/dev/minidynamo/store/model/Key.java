@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 public final class Key implements Comparable<Key> {
 
-    /** Every key is kept in memory. */
+    /** The maximum length of a key. It is small, because every key is kept in memory. */
     public static final int MAX_BYTES = 1024;
 
     private final byte[] bytes;

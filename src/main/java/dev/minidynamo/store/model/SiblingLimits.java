@@ -19,7 +19,10 @@ public record SiblingLimits(
         int maxContextChars,
         int maxCachedChains) {
 
-    /** A context fits into the 4 KB that nginx has for headers. The chains take about 10 MB. */
+    /**
+     * The default limits. With them, a context fits into the 4 KB that nginx has for headers, and
+     * the chains that a coordinator remembers take about 10 MB.
+     */
     public static final SiblingLimits DEFAULT =
             new SiblingLimits(100, 1 << 20, 10_000, 3_000, 50_000);
 

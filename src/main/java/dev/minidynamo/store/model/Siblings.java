@@ -98,8 +98,9 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     }
 
     /**
-     * Returns the entry of {@link #seen} with which older releases included a single write, but not
-     * the earlier writes of its writer. Stored data and clients' contexts may still contain it.
+     * Returns the entry of {@link #seen} that older releases used for a write. Such an entry stands
+     * for this one write only, and not for the earlier writes of its writer. Stored data and
+     * clients' contexts may still contain such entries.
      */
     private static Version entryOf(Version write) {
         int incarnation = (int) ((write.timestamp() * 0x9E3779B97F4A7C15L) >>> 32);
@@ -112,8 +113,8 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     }
 
     /**
-     * Returns these siblings without each value of which they hold a later write that lives at
-     * least as long.
+     * Returns these siblings without duplicates. A value is left out if a later value has the same
+     * content and does not expire earlier.
      */
     Siblings withoutDuplicates() {
         return new Siblings(
@@ -137,7 +138,8 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     }
 
     /**
-     * Whether an entry of {@link #seen} is the one that includes the write of one of the values.
+     * Whether an entry of {@link #seen} stands for the write of a value that these siblings still
+     * hold.
      */
     public boolean isEntryOfAValue(Version entry) {
         return values.stream()
