@@ -23,8 +23,8 @@ final class CatchUpLoop {
     private static final long PERIOD_MILLIS = 100;
 
     /**
-     * The pause before the whole index is searched for outdated cells again, or compared again
-     * without room for what it lacks.
+     * The pause before the next attempt, if outdated cells are left after a search of the whole
+     * index, or if a comparison has found cells for which this node has no room.
      */
     private static final long RETRY_MILLIS = 1_000;
 
@@ -63,7 +63,10 @@ final class CatchUpLoop {
     /** Whether this node started empty or from a backup, so it may have forgotten rings. */
     private boolean mayHaveLostRings;
 
-    /** The part that knows the routes is created later, and sets them before the loop starts. */
+    /**
+     * Says whether the peers send their requests for this node to this process. It is created after
+     * the loop, and is set by {@link #watch} before the loop starts.
+     */
     @SuppressWarnings("NullAway.Init")
     private PeerRoutes routes;
 
@@ -126,14 +129,16 @@ final class CatchUpLoop {
         if (activity == Activity.STOPPED) {
             return;
         }
-        // A node that cannot tell which folders have the true history must not fill its own.
+        // A node that has to catch up fetches nothing while it cannot tell which members have the
+        // cluster's true data; see FolderHistoryCheck.
         checkForMissedRemoval();
         history.askIfRefused();
         if (!node.isCaughtUp() && history.isUndecided()) {
             return;
         }
 
-        // The work begins once the node knows what it lacks, and would know it after a crash too.
+        // The work begins only once the node knows what it lacks, and has saved that on disk for
+        // the case of a crash.
         findLosses();
         checkRoutes();
         if (node.state().isAskingPeers()
@@ -142,7 +147,8 @@ final class CatchUpLoop {
             return;
         }
 
-        // Deleted values go first, because a node that has caught up would serve them.
+        // Values that may have been deleted are dropped before anything is fetched, because the
+        // node would serve them once it has caught up.
         if (horizon.isBehind()) {
             dropOutdatedValues();
         } else {
@@ -176,8 +182,9 @@ final class CatchUpLoop {
     }
 
     /**
-     * Records the horizon of a member. This node reports a removal only while it answers reads,
-     * because a node that is behind takes the report to mean that it can drop its own copies.
+     * Records the horizon of a member. This node adds a removal to its own horizon, and so reports
+     * it to others, only while it is caught up. The reason is that a node with an old folder drops
+     * its copies when another owner reports a removal, and expects to fetch them from that owner.
      */
     void observeHorizon(NodeId member, @Nullable Horizon reported) {
         horizon.observe(member, reported);

@@ -35,7 +35,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Says for which keys this node may answer, and fetches what it lacks for the others.
+ * Decides for which keys this node is allowed to answer reads, and fetches what it lacks for the
+ * other keys. In this package, "may answer" always means this permission.
  *
  * <p>A node has to catch up after every event that may leave it without an acknowledged write or
  * with a deleted value. This class connects the parts of the package, whose documentation explains
@@ -146,9 +147,9 @@ public class CatchUpManager {
     }
 
     /**
-     * Whether this node may answer for all partitions below a tree node. Returns true until the
-     * node has caught up, because until then the header of each message says that this node may not
-     * answer at all.
+     * Whether this node may answer reads in all partitions below a node of the Merkle tree. While
+     * this node as a whole has not caught up, the result is true. The peers need no details then,
+     * because the header of each message tells them that this node may not answer at all.
      */
     public boolean mayAnswerWithin(int level, int index) {
         return !node.isCaughtUp() || !partitions.isAnyPendingBelow(level, index);

@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Keeps a data folder of another history from erasing the data of the cluster (P1).
+ * Keeps a member whose data folder has another history from making the other members drop their
+ * data (P1). Such a folder comes from a copy of the cluster that ran by itself, and removed
+ * tombstones on its own.
  *
  * <p>Every member records its consent before tombstones are removed. If a member reports a removal
  * to which this node has not consented, the node doubts that member until it has enough {@link

@@ -141,8 +141,9 @@ final class PartitionComparer {
         int partition = group.nextSetBit(0);
         List<NodeId> others = sources.otherOwners(partition);
         Function<NodeId, PeerResult> result = owner -> comparison.result(partition, owner);
-        // Owners may be skipped only if this node counts as one of the W that are blank or behind.
-        // A node with data does not count in a partition that it has never had.
+        // Owners may be skipped only if W owners, including this node, are empty or have to catch
+        // up. Unless this node is empty, it does not count as one of them in a partition that is
+        // new to it.
         boolean countsAsOwner =
                 node.state() == NodeState.BLANK || !partitions.stateOf(partition).isNew();
         boolean maySkipOwners =

@@ -32,7 +32,10 @@ final class PartitionStateTracker {
     private final CompletePartitionsFile completeFile;
     private final PartitionStateTable states;
 
-    /** Whether the files may list partitions as complete that are not, or rings that have ended. */
+    /**
+     * Tracks whether the files are out of date. They are if they may list an incomplete partition
+     * as complete, or a ring whose change has ended.
+     */
     private final UnsavedChanges unsaved = new UnsavedChanges();
 
     /** Counts losses and changes of the ring. A comparison that began before one proves nothing. */
@@ -48,7 +51,8 @@ final class PartitionStateTracker {
         this.states =
                 new PartitionStateTable(PartitionSets.and(tree.owned(), completeFile.known()));
 
-        // An incomplete partition is explained by an unfinished change of the ring, or is lost.
+        // An owned partition that the file does not list as complete counts as lost, unless an
+        // unfinished change of the ring explains why it is incomplete.
         BitSet incomplete = PartitionSets.without(tree.owned(), completeFile.known());
         states.apply(Event.GAINED, incomplete);
         decideWhatToCopy();

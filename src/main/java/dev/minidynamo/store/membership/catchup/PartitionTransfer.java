@@ -105,7 +105,9 @@ final class PartitionTransfer {
                 begin(next.getKey(), source, roundEnded);
                 return;
             }
-            source.tried.clear(); // The owner lacks too much now.
+            // All partitions that this owner could supply have been tried, and are still needed.
+            // They are requested again after a pause.
+            source.tried.clear();
             source.retryMillis = now + RETRY_MILLIS;
         }
     }

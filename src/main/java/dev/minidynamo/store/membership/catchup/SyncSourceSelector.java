@@ -115,8 +115,10 @@ final class SyncSourceSelector {
      * never answered. Then this is the first start of the cluster, or more disks are lost than P1
      * allows.
      *
-     * <p>If this node has data, W owners, including this node, must have been up for a while, and
-     * all of them must have to catch up, for example because all were down for long.
+     * <p>If this node has outdated data, at least W owners, including this node, must be up. Each
+     * of the other owners that are up must have been up for a while, must have been compared, and
+     * must have had to catch up too. This happens, for example, if all owners were down for a long
+     * time.
      *
      * @param compared whether this node has been, or will be, compared with an owner
      */

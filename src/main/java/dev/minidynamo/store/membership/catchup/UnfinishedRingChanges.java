@@ -76,7 +76,7 @@ final class UnfinishedRingChanges {
         return rings.isEmpty();
     }
 
-    /** Whether there is such a ring, in memory or in the file. */
+    /** Whether there is an earlier ring with an unfinished change, in memory or in the file. */
     boolean hasAnyRing() {
         return onDisk || !rings.isEmpty();
     }
@@ -215,7 +215,10 @@ final class UnfinishedRingChanges {
         return all;
     }
 
-    /** Returns the peers from which some of the partitions can be copied now, with these. */
+    /**
+     * Returns the peers from which some of the given partitions can be copied now, each with the
+     * partitions that it can supply.
+     */
     Map<NodeId, BitSet> sources(BitSet toCopy) {
         Map<NodeId, BitSet> sources = new TreeMap<>();
         for (NodeId peer : ring.peersOf(self)) {
