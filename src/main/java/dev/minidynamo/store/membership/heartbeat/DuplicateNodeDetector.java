@@ -6,9 +6,9 @@ import dev.minidynamo.store.protocol.RecordCountWatermark;
  * Detects that two processes send messages under the name of one node. This happens if the node's
  * data folder was copied and both copies run.
  *
- * <p>Each process names itself in its messages. After a restart, the new process never gives way to
- * the former one again. With two processes, this happens again and again, because their messages
- * alternate.
+ * <p>Each process names itself in its messages. After a restart, the name changes once, and the
+ * former name does not come back. With two processes, the former name comes back again and again,
+ * because their messages alternate.
  *
  * <p>Older versions do not name their process. But the number of records that a single process
  * reports only grows, except once if a backup is restored. With two processes, it shrinks again and
@@ -16,7 +16,10 @@ import dev.minidynamo.store.protocol.RecordCountWatermark;
  */
 final class DuplicateNodeDetector {
 
-    /** Two running processes alternate far more often than this. */
+    /**
+     * The longest time between two changes of the sending process that count as consecutive. Two
+     * running processes alternate far more often than this.
+     */
     private static final long WINDOW_NANOS = 60_000_000_000L;
 
     /** A restart with a backup, and a late message, can each explain one change. */

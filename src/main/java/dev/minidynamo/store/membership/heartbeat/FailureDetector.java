@@ -187,8 +187,8 @@ public class FailureDetector {
     }
 
     /**
-     * Records the outcome of a request. Even a refusal shows that the node is alive. It is no
-     * failure of an older release that it does not know a request.
+     * Records the outcome of a request. Even a refusal shows that the node is alive. If the node
+     * runs an older release that does not know the request, the outcome is ignored.
      */
     public void observe(NodeId node, Reply outcome, long elapsedNanos) {
         PeerState peer = peers.get(node);
@@ -225,7 +225,8 @@ public class FailureDetector {
     }
 
     /**
-     * Returns the latest of the known clocks, for a time that a slow clock must not make too early.
+     * Returns the time of the known clock that is furthest ahead. It is meant for callers whose
+     * time must not be too early, even if some clocks are behind.
      */
     public long latestClockMillis() {
         long[] clocks = clocks(clock.wallMillis());
@@ -237,7 +238,10 @@ public class FailureDetector {
         return clock.monotonicMillis() + clusterAheadMillis;
     }
 
-    /** Whether {@link #clusterMillis} counts the earlier clock of a peer that no longer answers. */
+    /**
+     * Whether {@link #clusterMillis} includes the clock of a peer that is down. Such a clock is
+     * estimated from the peer's last answers.
+     */
     public boolean estimatesSilentClocks() {
         long now = clock.monotonicNanos();
         return peers.values().stream()

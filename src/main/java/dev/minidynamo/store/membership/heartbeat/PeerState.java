@@ -22,7 +22,10 @@ public final class PeerState {
     /** The time between heartbeats to a peer that answers, or that is down. */
     private static final long PING_MILLIS = 500;
 
-    /** By then, a heartbeat and several repetitions have gone unanswered. */
+    /**
+     * The time of silence after which a peer is suspect. By then, a heartbeat and several
+     * repetitions have gone unanswered.
+     */
     private static final long SUSPECT_AFTER_MILLIS = 1_400;
 
     /** Longer than a usual pause of a process, and short enough to watch in a demonstration. */
@@ -116,8 +119,9 @@ public final class PeerState {
     }
 
     /**
-     * Returns the last mark that the peer has received from this node; null until it answers a
-     * heartbeat. A node that may not answer sends no marks, so this one is from before its start.
+     * Returns the last watermark that the peer has received from this node; null until the peer
+     * answers a heartbeat. A node sends no watermark while it may not answer reads. So until this
+     * node has caught up, the result shows how much data it had before its start.
      */
     public @Nullable RecordCountWatermark watermarkSeen() {
         return watermarkSeen;
