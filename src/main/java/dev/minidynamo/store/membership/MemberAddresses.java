@@ -33,7 +33,11 @@ import java.util.stream.Stream;
  */
 public final class MemberAddresses implements PeerRoutes {
 
-    /** A tick takes a second, so these are several heartbeats. */
+    /**
+     * The number of ticks for which heartbeats must be missing, or must keep arriving, before this
+     * node draws a conclusion from that. A tick takes a second, so this is the time of several
+     * heartbeats.
+     */
     private static final int PATIENCE_TICKS = 3;
 
     /** Where a peer sends its requests for this node. */
@@ -76,7 +80,11 @@ public final class MemberAddresses implements PeerRoutes {
         /** The address at which the peer was last up. */
         @Nullable String answeredAt;
 
-        /** The address at which the peer was up before that, until all its machines are silent. */
+        /**
+         * The address at which the peer was up before {@link #answeredAt}, which is that of a
+         * replaced machine. It is forgotten once no process of the peer answers or sends
+         * heartbeats.
+         */
         @Nullable String replacedAt;
 
         boolean sendsHeartbeats() {
@@ -139,8 +147,9 @@ public final class MemberAddresses implements PeerRoutes {
     }
 
     /**
-     * Records the claim of a process that keeps calling from elsewhere. A process may name its
-     * address only once, and the later claim of a machine that has stopped since must not hide it.
+     * Records again the address that a process has claimed, each time that it sends requests from
+     * an address that is not in use. A process may name its address only once. Without this method,
+     * its claim could stay replaced by the later claim of a machine that has stopped since.
      */
     void renewClaim(Member claim) {
         peer(claim.id()).claim = claim;
@@ -165,7 +174,8 @@ public final class MemberAddresses implements PeerRoutes {
     /** Records only the address that the sender of a ring names for itself. */
     void observeClaim(NodeId from, Membership theirs) {
         Member claim = claimIn(from, theirs);
-        // Of two machines that run as the peer, the one in use must not hide the other's claim.
+        // If two machines run as the peer, the claim of the machine in use must not replace the
+        // claim of the other one.
         boolean hasOther = failureDetector.runsTwice(from) || peer(from).callsFromElsewhere();
         if (claim != null && !(hasOther && isInUse(claim))) {
             peer(from).claim = claim;
@@ -226,10 +236,17 @@ public final class MemberAddresses implements PeerRoutes {
     }
 
     /**
-     * Returns the peers with which this node has to exchange rings now. A peer that answers but
-     * sends no heartbeats may look for this node elsewhere: it needs this node's claim, and this
-     * node needs to know. A peer that seems to call from elsewhere may only have a new alias. A
-     * senior is asked for as long as its word could change an address.
+     * Returns the peers with which this node has to exchange rings now. There are three kinds:
+     *
+     * <ul>
+     *   <li>A peer that answers, but sends no heartbeats. It may look for this node at another
+     *       address. The exchange tells it this node's address, and tells this node which address
+     *       the peer uses.
+     *   <li>A peer that seems to send from another address. It may be the same machine with a new
+     *       alias.
+     *   <li>The senior (see {@link AddressRule}), for as long as its answer could change the
+     *       address of a member.
+     * </ul>
      */
     Set<NodeId> peersToAsk() {
         Set<NodeId> asked = new TreeSet<>();
@@ -429,7 +446,7 @@ public final class MemberAddresses implements PeerRoutes {
 
     /**
      * Returns the address that the peers use for this node if this process is bypassed, or else
-     * null. The word of a peer that has gone down still counts against this process, so that a
+     * null. A peer that uses another address still counts after it has gone down, so that a
      * replaced machine does not serve keys again when it is cut off.
      */
     private @Nullable String usedInstead() {

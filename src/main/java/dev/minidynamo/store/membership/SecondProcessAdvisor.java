@@ -20,7 +20,11 @@ import java.util.function.Consumer;
  */
 public final class SecondProcessAdvisor {
 
-    /** A tick takes a second. A node needs two to follow its senior, and one more to say so. */
+    /**
+     * The number of ticks for which advice must stay the same before it is given. A tick takes a
+     * second. A node needs two ticks to adopt the address that its senior uses, and one more to
+     * tell its peers.
+     */
     private static final int SETTLE_TICKS = 4;
 
     /** A text, and the number of ticks for which it has not changed. */
@@ -76,7 +80,10 @@ public final class SecondProcessAdvisor {
                 + " the nodes that have one, and stop the other machine.";
     }
 
-    /** Returns the advice if all members use this one of the two processes. */
+    /**
+     * Returns the advice for the case that all members use the process at the address of {@code
+     * member}: the operator should stop the other process.
+     */
     public static String stopTheOther(Member member) {
         return "Two processes run as "
                 + member.id()

@@ -75,7 +75,9 @@ public final class SenderCheck {
             RequestHandler handler) {
         NodeId sender = batch.header().sender();
         Origin origin = identify(batch, process);
-        // A request for data is never carried out without its header, whose horizon protects P7.
+        // The header of an unknown process counts if its batch has a request for data. Such a
+        // request must not be carried out without the horizon in the header, which keeps deleted
+        // values from returning (P7).
         if (origin == Origin.MEMBER
                 || (origin == Origin.UNKNOWN
                         && !batch.items().stream().allMatch(item -> item.request().isGossip()))) {
@@ -83,8 +85,9 @@ public final class SenderCheck {
         } else {
             failureDetector.observeProcess(sender, process);
         }
-        // A replaced machine may ask for data before it sends its ring. If the member itself runs
-        // an older release, its next reply shows that.
+        // An unknown process is not believed if it reports an older release, because it may be a
+        // replaced machine that has not sent its ring yet. If the member itself runs an older
+        // release, its next reply shows that.
         boolean isOlder = batch.header().conditionSupport() == ConditionSupport.NONE;
         if (origin == Origin.MEMBER || (origin == Origin.UNKNOWN && !isOlder)) {
             observeRelease.run();
