@@ -95,7 +95,11 @@ public final class LocalOrRemoteTransport implements Transport {
         };
     }
 
-    /** With a member that it doubts, a node exchanges only heartbeats and rings. */
+    /**
+     * Whether a request to or from a peer is refused, because this node doubts the peer's data
+     * folder; see {@link PurgeHorizon}. With such a peer, a node exchanges only heartbeats and
+     * requests about the ring.
+     */
     private boolean isRefused(NodeId peer, Request request) {
         return parts.horizon.doubts(peer)
                 && !(request instanceof Request.Ping || request.isAboutTheRing());

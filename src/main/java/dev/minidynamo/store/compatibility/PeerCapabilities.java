@@ -18,10 +18,11 @@ import java.util.function.Consumer;
 /**
  * Knows what each peer can do, from the fields that its release puts into its message headers.
  *
- * <p>A member that is down must not block conditional writes. So a node saves the supporters, and
- * learns them from any peer that knows them all. Example: n4 agrees to join, and dies. Only the
- * leader of the join has heard from n4, and the message that brings the new ring to the others also
- * vouches for n4.
+ * <p>Conditional writes need the support of all members, but a member that is down must not block
+ * them. So a node saves on disk which members support them. It also believes a peer that reports
+ * that all members do. Example: n4 agrees to join, and dies. Only the leader of the join has heard
+ * from n4. The message in which the leader sends the new ring to the others also tells them that n4
+ * supports conditional writes.
  */
 public final class PeerCapabilities {
 
@@ -104,7 +105,10 @@ public final class PeerCapabilities {
         return last != null && last.conditionSupport() == ConditionSupport.NONE;
     }
 
-    /** An older release refuses a whole batch that contains a message about turns. */
+    /**
+     * Whether a node is known to understand {@code Request.Turn}. An older release refuses a whole
+     * batch that contains such a request.
+     */
     public boolean knowsTurns(NodeId node) {
         BatchHeader last = lastHeaders.get(node);
         return node.equals(self) || (last != null && last.knowsTurns());

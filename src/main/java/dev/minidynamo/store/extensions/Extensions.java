@@ -13,8 +13,8 @@ public record Extensions(
         WaitingReads waiting) {
 
     /**
-     * Lets batches, lists and repeated reads run fewer operations for a moment, so that single ones
-     * wait less.
+     * Makes batches, lists and the repeated reads of long polling run fewer operations for a
+     * moment, so that requests for single keys wait less.
      */
     public void favourSingleRequests() {
         batches.window().shrink();

@@ -29,8 +29,9 @@ public final class PartitionSets {
     }
 
     /**
-     * Splits partitions into groups, so that each of the sets contains a whole group or nothing of
-     * it. A decision that depends only on these sets is then made once for each group.
+     * Splits the partitions in {@code some} into groups. Two partitions are in the same group if
+     * they belong to exactly the same of the {@code sets}. A decision that depends only on these
+     * sets can then be made once for each group.
      */
     public static List<BitSet> alike(BitSet some, List<BitSet> sets) {
         List<BitSet> groups = List.of(some);
