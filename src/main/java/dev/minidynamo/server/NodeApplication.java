@@ -18,8 +18,9 @@ import org.springframework.scheduling.annotation.EnableScheduling;
             ErrorMvcAutoConfiguration.class,
             // The templates in the jar are those of the dashboard.
             ThymeleafAutoConfiguration.class,
-            // Nodes get the dashboard's settings, which must not let a request read the secrets
-            // in a node's memory, or stop it.
+            // A node has no endpoints for a heap dump or a shutdown, even if the settings that it
+            // inherits from the dashboard enable them. Otherwise, a request could read the secrets
+            // in the node's memory, or stop the node.
             HeapDumpWebEndpointAutoConfiguration.class,
             ShutdownEndpointAutoConfiguration.class
         })
