@@ -48,7 +48,7 @@ final class IndexSnapshotWriter {
     private boolean markedDue;
 
     /** Whether the current snapshot was asked for by {@link #markDue}. */
-    private boolean servesMark;
+    private boolean wasMarkedDue;
 
     private LogPosition mark = LogPosition.START;
     private int leaf;
@@ -136,7 +136,7 @@ final class IndexSnapshotWriter {
         running = true;
         // If markDue is called from now on, another snapshot is needed, because this one may
         // already have copied the bucket that has changed.
-        servesMark = markedDue;
+        wasMarkedDue = markedDue;
         markedDue = false;
         // An entry stays in the index, and so in the snapshot, until its removal is synced. So the
         // replay must begin before all removals that are not synced yet.
@@ -237,7 +237,7 @@ final class IndexSnapshotWriter {
     }
 
     private void abandon(IOException failure) {
-        markedDue |= servesMark;
+        markedDue |= wasMarkedDue;
         lastError = String.valueOf(failure.getMessage());
         worker.submit(
                 () -> {

@@ -312,7 +312,7 @@ public class CatchUpManager {
 
     /** Returns the number of outdated copies that this node has dropped since its start. */
     public long copiesDropped() {
-        return dropper.dropped;
+        return dropper.copiesDropped;
     }
 
     /**

@@ -75,7 +75,7 @@ final class OutdatedCellDropper {
     long cellsDropped;
 
     /** The number of copies that were dropped since the start. */
-    long dropped;
+    long copiesDropped;
 
     OutdatedCellDropper(
             NodeContext nodeContext,
@@ -270,7 +270,7 @@ final class OutdatedCellDropper {
         }
 
         private void count(boolean gone) {
-            dropped += gone ? 1 : 0;
+            copiesDropped += gone ? 1 : 0;
         }
     }
 }

@@ -12,9 +12,9 @@ import java.util.List;
  * Determines the order in which the dead entries of a key with conditional writes are removed. The
  * key's own tombstone is removed last, after its ballot and its proposal.
  */
-final class HiddenKeyOrder {
+final class HiddenKeyRemovalOrder {
 
-    private HiddenKeyOrder() {}
+    private HiddenKeyRemovalOrder() {}
 
     /**
      * Whether this node has a ballot or a proposal of a key, as a copy or as a hint of any age.
