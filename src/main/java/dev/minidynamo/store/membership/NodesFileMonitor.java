@@ -26,13 +26,22 @@ import java.util.function.Consumer;
  */
 public final class NodesFileMonitor {
 
-    /** In this many seconds, a node that has started with an outdated ring learns the newest. */
+    /**
+     * The number of seconds for which a difference must last before it is reported. In this time, a
+     * node that has started with an outdated ring learns the newest one.
+     */
     private static final int SHORT_TICKS = 3;
 
-    /** Longer than the restart of a member takes. */
+    /**
+     * Like {@link #SHORT_TICKS}, for a file that asks for a change of the ring. Such a change waits
+     * for the restarts of the members, so this is longer than the restart of a member takes.
+     */
     private static final int LONG_TICKS = 15;
 
-    /** A member answers from memory. */
+    /**
+     * The timeout of the request that asks a member for its file. It is short, because a member
+     * answers from memory.
+     */
     private static final long TIMEOUT_MILLIS = 900;
 
     /** A text that is reported once it has stayed the same for some ticks. */

@@ -42,10 +42,16 @@ public final class RingChangeCoordinator {
     /** How often a node checks whether a change is due that no operator asks for. */
     private static final long TICK_MILLIS = 1_000;
 
-    /** A member votes from memory, so a healthy one answers long before this. */
+    /**
+     * How long the leader waits for the answer of a member. A member votes from memory, so a
+     * healthy one answers long before this.
+     */
     private static final long VOTE_TIMEOUT_MILLIS = 1_000;
 
-    /** The leader needs up to a second for each step: prepare, vote, write and broadcast. */
+    /**
+     * How long a node waits for the leader to make a change. The leader needs up to a second for
+     * each step: prepare, vote, write and broadcast.
+     */
     private static final long CHANGE_TIMEOUT_MILLIS = 4_000;
 
     private static final String OTHER_RING =
@@ -369,9 +375,11 @@ public final class RingChangeCoordinator {
     }
 
     /**
-     * Returns a change that no operator asks for, or null. It removes the leaving member once that
-     * has handed over its data. Or it gives all members the {@code r} and {@code w} of the leader
-     * if they differ; this is a change of the ring, so that the members compare their data.
+     * Returns the next ring if a change is due that no operator asks for; otherwise null. There are
+     * two such changes. The first removes the leaving member, which agrees to that once it has
+     * handed over its data. The second gives all members the {@code r} and {@code w} of the leader
+     * if theirs differ. This is done as a change of the ring, so that the members compare their
+     * data.
      */
     private @Nullable Membership automaticChange(Membership current) {
         NodeId left = current.leaving();
