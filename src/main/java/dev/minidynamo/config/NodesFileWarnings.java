@@ -10,13 +10,16 @@ public final class NodesFileWarnings {
 
     private NodesFileWarnings() {}
 
-    public static List<String> of(ClusterConfig cluster) {
+    public static List<String> ofQuorums(ClusterConfig cluster) {
+        return cluster.quorumsOverlap()
+                ? List.of()
+                : List.of(
+                        "R=%d and W=%d do not overlap with N=%d, so a read may miss the latest write."
+                                .formatted(cluster.r(), cluster.w(), cluster.n()));
+    }
+
+    public static List<String> ofSiblings(ClusterConfig cluster) {
         List<String> warnings = new ArrayList<>();
-        if (!cluster.quorumsOverlap()) {
-            warnings.add(
-                    "R=%d and W=%d do not overlap with N=%d, so a read may miss the latest write."
-                            .formatted(cluster.r(), cluster.w(), cluster.n()));
-        }
         for (String prefix : cluster.siblings()) {
             if (prefix.contains("*") || prefix.matches("(?i)true|false")) {
                 warnings.add(

@@ -7,6 +7,7 @@ import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
 
@@ -38,7 +39,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private final LinkFaults linkFaults;
     private final ServerProcess process;
     private Scheduler.Timer outageLogTimer = () -> {};
-    private ClusterConfig loggedRing;
+    private Membership lastRing;
     private volatile boolean running;
 
     NodeLifecycle(
@@ -48,7 +49,7 @@ public class NodeLifecycle implements SmartLifecycle {
             LinkFaults linkFaults,
             ServerProcess process) {
         this.node = node;
-        this.loggedRing = node.ring().members().config();
+        this.lastRing = node.ring().members();
         this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
@@ -86,16 +87,22 @@ public class NodeLifecycle implements SmartLifecycle {
     }
 
     private void logNewRing() {
-        ClusterConfig before = loggedRing;
-        loggedRing = node.ring().members().config();
-        if (!Set.copyOf(loggedRing.ids()).equals(Set.copyOf(before.ids()))) {
-            LOG.info("The members have changed from {} to {}.", before.ids(), loggedRing.ids());
+        Membership previous = lastRing;
+        lastRing = node.ring().members();
+        // A node that is about to join first learns the cluster's ring, which is no change.
+        if (previous.epoch() < 0 || !node.gossip().isMember()) {
+            return;
         }
-        if (!loggedRing.describeSettings().equals(before.describeSettings())) {
+        ClusterConfig before = previous.config();
+        ClusterConfig now = lastRing.config();
+        if (!Set.copyOf(now.ids()).equals(Set.copyOf(before.ids()))) {
+            LOG.info("The members have changed from {} to {}.", before.ids(), now.ids());
+        }
+        if (!now.describeSettings().equals(before.describeSettings())) {
             LOG.info(
                     "The settings of the ring have changed from {} to {}.",
                     before.describeSettings(),
-                    loggedRing.describeSettings());
+                    now.describeSettings());
         }
     }
 

@@ -164,7 +164,8 @@ public final class NodeProblemMonitor {
         add(NodeProblem.ADDRESS, SHORT_MILLIS, addresses.bypassProblem());
         add(NodeProblem.LISTED_ADDRESS, SHORT_MILLIS, addresses.listedAddressProblem());
         add(NodeProblem.UNREACHED, LONG_MILLIS, addresses.unreachedProblem());
-        add(NodeProblem.NODES_FILE, 0, ringChanges.fileRefusal());
+        // Just after a start, a member that the file removes is not yet known to be down.
+        add(NodeProblem.NODES_FILE, SHORT_MILLIS, ringChanges.fileRefusal());
         String objection = ringChanges.objection();
         if (!objection.isEmpty()) { // It names how much is left, so it changes with any progress.
             String text = "The ring cannot change: " + objection + ".";

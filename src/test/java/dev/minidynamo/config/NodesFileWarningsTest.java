@@ -35,7 +35,7 @@ class NodesFileWarningsTest {
         ClusterConfig cluster = NodesFile.read(file.toString(), new MockEnvironment());
 
         assertThat(cluster.siblings()).containsExactly(prefix);
-        assertThat(NodesFileWarnings.of(cluster))
+        assertThat(NodesFileWarnings.ofSiblings(cluster))
                 .hasSize(warnings)
                 .allMatch(warning -> warning.startsWith("siblings has \"" + prefix + "\""));
     }

@@ -104,8 +104,10 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         if (settings.supervised()) {
             ParentProcessWatcher.start(settings.drain());
         } else {
-            NodesFileWarnings.of(cluster).forEach(LOG::warn);
+            NodesFileWarnings.ofQuorums(cluster).forEach(LOG::warn);
         }
+        // Also below a parent, which has not read the file again if only this node restarts.
+        NodesFileWarnings.ofSiblings(cluster).forEach(LOG::warn);
         HostPort listen =
                 ListenAddressResolver.orUsual(
                         settings,

@@ -56,7 +56,7 @@ public final class NodeProcessLauncher {
                         .mapToInt(String::length)
                         .max()
                         .orElseThrow();
-        NodesFileWarnings.of(cluster).forEach(warning -> print("Warning: " + warning));
+        NodesFileWarnings.ofQuorums(cluster).forEach(warning -> print("Warning: " + warning));
     }
 
     /**

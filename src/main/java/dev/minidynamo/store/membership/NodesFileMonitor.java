@@ -126,7 +126,7 @@ public final class NodesFileMonitor {
 
     void tick() {
         if (isRefused.getAsBoolean()) {
-            return; // The refusal is a problem of the node, which is reported at once.
+            return; // The refusal is a problem of the node, and is reported as such.
         }
         Membership current = ring.members();
         boolean isPending = source != Source.MEMBERS && nodesFile.next(current) != null;
@@ -154,6 +154,9 @@ public final class NodesFileMonitor {
         List<NodeId> withOtherFile = new ArrayList<>();
         List<NodeId> silent = new ArrayList<>();
         for (NodeId member : nodesFile.listed(current)) {
+            if (member.equals(self)) {
+                continue;
+            }
             if (!(replies.get(member) instanceof Reply.Prepared prepared)) {
                 silent.add(member);
             } else if (!nodesFile.agreesWith(prepared.ofFile(), current)) {
