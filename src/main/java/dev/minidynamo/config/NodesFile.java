@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Reads {@code nodes.json}. Its fields have the lowest precedence of all settings, so the
@@ -226,6 +227,18 @@ public final class NodesFile {
             return true;
         } catch (IOException e) {
             return false; // the next read reports the error
+        }
+    }
+
+    /** Whether a file describes this cluster by itself, without flags and other settings. */
+    public static boolean saysExactly(String file, ClusterConfig cluster) {
+        try {
+            ClusterConfig written = parseWithoutOverrides(Files.readAllBytes(Path.of(file)));
+            return written != null
+                    && Set.copyOf(written.nodes()).equals(Set.copyOf(cluster.nodes()))
+                    && written.describeSettings().equals(cluster.describeSettings());
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -226,12 +226,17 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes are up; returns false after the timeout, or if a node is not running.
+     * Waits until all child processes are up; returns false after the timeout, or if one of them is
+     * not running.
      */
     public boolean awaitUp(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
-            List<NodeProcessView> views = views();
+            List<NodeProcessView> views =
+                    nodes.stream()
+                            .filter(NodeProcess.class::isInstance)
+                            .map(NodeProcessControl::view)
+                            .toList();
             if (views.stream().allMatch(view -> view.state() == ProcessState.UP)) {
                 return true;
             }

@@ -88,20 +88,31 @@ public final class ClusterProgram extends ServerProgram<Startup> {
         start.nodes.awaitUp();
         ClusterPoller poller = context.getBean(ClusterPoller.class);
         poller.awaitReports();
-        ClusterConfig cluster = start.plan.cluster();
-        List<String> notes = new ArrayList<>(StartNotes.lines(start.facts, start.plan));
-        if (!start.plan.newcomers().isEmpty()) {
-            try {
-                context.getBean(ControlService.class).addOnceUp(start.plan.newcomers());
-                notes.addAll(
-                        StartNotes.linesAboutNextStart(
-                                start.local.decide(start.local.readFacts())));
-            } catch (ControlException | CommandException refused) {
-                notes = List.of("Warning: " + refused.getMessage());
-            }
+        StartPlan plan = start.plan;
+        ClusterConfig cluster =
+                plan.changes().isEmpty() ? plan.cluster() : start.local.awaitChanges(plan);
+        List<String> notes;
+        if (!cluster.equals(plan.cluster())) {
+            notes = StartNotes.linesAboutUnmadeChanges(start.facts, plan, cluster);
+        } else if (plan.newcomers().isEmpty()) {
+            notes = StartNotes.lines(start.facts, plan);
+        } else {
+            notes = addNewcomers(start, context.getBean(ControlService.class));
             cluster = poller.snapshot().config();
         }
         announce(start.nodes, cluster, notes, context);
+    }
+
+    /** Lets the newcomers of the plan join, and returns the lines about the result. */
+    private static List<String> addNewcomers(Start start, ControlService control) {
+        try {
+            control.addOnceUp(start.plan.newcomers());
+            List<String> notes = new ArrayList<>(StartNotes.lines(start.facts, start.plan));
+            notes.addAll(StartNotes.linesAboutNextStart(start.local.planNextStart()));
+            return notes;
+        } catch (ControlException | CommandException refused) {
+            return List.of("Warning: " + refused.getMessage());
+        }
     }
 
     private static void announce(

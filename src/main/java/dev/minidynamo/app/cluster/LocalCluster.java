@@ -12,6 +12,7 @@ import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.process.NodePlanner;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,11 @@ final class LocalCluster implements NodePlanner {
 
     /** The time in which the process of a node ends after the node has left the ring. */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A change takes a few seconds. After 15 seconds, the nodes log what holds it up. */
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(25);
+
+    private static final long POLL_NANOS = 100_000_000;
 
     private final NodeArguments arguments;
     private final Settings settings;
@@ -67,6 +73,7 @@ final class LocalCluster implements NodePlanner {
         return new StartFacts(
                 settings.config(),
                 file,
+                file != null && !NodesFile.saysExactly(settings.config(), file),
                 isDefault ? size -> NodesFile.readDefault(size, settings, environment) : null,
                 requestedSize,
                 folders.newestRing(name.isBlank() ? DefaultCluster.NAME : name),
@@ -97,6 +104,29 @@ final class LocalCluster implements NodePlanner {
                 .map(node ->
                         launchSpec(node.id(), node.address(), clusterFlags(node.id(), facts, plan)))
                 .toList();
+    }
+
+    /** Returns the plan for a start at this moment. */
+    StartPlan planNextStart() {
+        return decide(readFacts());
+    }
+
+    /**
+     * Waits until the nodes have made the changes of a plan, or until it seems that they will not.
+     * Returns the ring that they have saved by then.
+     */
+    ClusterConfig awaitChanges(StartPlan plan) {
+        long deadline = System.nanoTime() + CHANGE_TIMEOUT.toNanos();
+        while (true) {
+            Membership saved = folders.newestRing(plan.cluster().cluster());
+            if (saved == null || StartNotes.changes(saved.config(), plan.cluster()).isEmpty()) {
+                return plan.cluster();
+            }
+            if (System.nanoTime() - deadline > 0) {
+                return saved.config();
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
     }
 
     private void requireFree(Member node) {
@@ -170,7 +200,7 @@ final class LocalCluster implements NodePlanner {
 
     private ClusterConfig currentFile() {
         try {
-            return decide(readFacts()).file();
+            return planNextStart().file();
         } catch (CommandException invalid) {
             throw new ControlException(invalid.sentence(), invalid);
         }
@@ -202,7 +232,7 @@ final class LocalCluster implements NodePlanner {
                         "%s needs the address %s, which is in use. Free it, or add a node with another name."
                                 .formatted(name, address));
             }
-            LockSupport.parkNanos(50_000_000);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

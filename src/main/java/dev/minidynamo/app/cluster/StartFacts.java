@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
  *
  * @param fileName the name of {@code nodes.json}, for messages
  * @param file the cluster as the file describes it; null if there is no file
+ * @param overridden whether a flag or another setting changes what the file says
  * @param defaultOfSize returns the default cluster with a number of nodes. It is null if the user
  *     has written a file of their own. The file that comes with the program stands for the default
  *     cluster, so that {@code --nodes} works with it.
@@ -27,6 +28,7 @@ import java.util.function.IntFunction;
 record StartFacts(
         String fileName,
         @Nullable ClusterConfig file,
+        boolean overridden,
         @Nullable IntFunction<ClusterConfig> defaultOfSize,
         @Nullable Integer requestedSize,
         @Nullable Membership saved,

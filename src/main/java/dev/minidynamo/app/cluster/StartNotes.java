@@ -29,17 +29,39 @@ final class StartNotes {
 
     private StartNotes() {}
 
-    /** Returns the lines that follow "Cluster is up". */
+    /** Returns the lines that follow "Cluster is up" if the nodes have done what was planned. */
     static List<String> lines(StartFacts facts, StartPlan plan) {
         List<String> changes = new ArrayList<>(plan.changes());
         add(changes, plan.newcomers(), "joins", "join");
-        boolean byFile = facts.file() != null && facts.requestedSize() == null;
+        boolean byFileAlone =
+                plan.file().equals(facts.file())
+                        && facts.requestedSize() == null
+                        && !facts.overridden();
         List<String> lines = new ArrayList<>();
         if (!changes.isEmpty()) {
-            String cause = byFile ? facts.fileName() : "This start";
+            String cause = byFileAlone ? facts.fileName() : "This start";
             lines.add(cause + " changes the cluster: " + sentence(changes));
         }
         lines.addAll(plan.differences());
+        return lines;
+    }
+
+    /**
+     * Returns the lines that follow "Cluster is up" if the nodes still have the ring {@code kept}.
+     */
+    static List<String> linesAboutUnmadeChanges(
+            StartFacts facts, StartPlan plan, ClusterConfig kept) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Warning: The nodes have not made this change yet: "
+                        + sentence(changes(kept, plan.cluster()))
+                        + " Their warnings above say why, and so does the command status.");
+        List<NodeId> notStarted = onlyIn(kept, plan.cluster());
+        if (!notStarted.isEmpty()) {
+            lines.add(
+                    "Warning: Requests can fail, because these members were not started: %s. To get them back, list them in %s again, and start again."
+                            .formatted(names(notStarted), facts.fileName()));
+        }
         return lines;
     }
 
@@ -109,14 +131,14 @@ final class StartNotes {
             return List.of();
         }
         List<String> differences = new ArrayList<>();
-        differences.add(otherMembers(facts, file, cluster));
+        differences.add(otherMembers(facts, file, cluster, saved.membersFromFile()));
         differences.add(NodesFileDifference.keptZones(file, cluster));
         differences.removeIf(String::isEmpty);
         return differences;
     }
 
     private static String otherMembers(
-            StartFacts facts, ClusterConfig file, ClusterConfig cluster) {
+            StartFacts facts, ClusterConfig file, ClusterConfig cluster, boolean membersFromFile) {
         List<NodeId> missing = onlyIn(file, cluster);
         List<NodeId> unlisted = onlyIn(cluster, file);
         if (missing.isEmpty() && unlisted.isEmpty()) {
@@ -134,7 +156,7 @@ final class StartNotes {
                                 onlySize ? file.nodes().size() + " nodes" : names(file.ids()),
                                 facts.dataFolder(),
                                 onlySize ? cluster.nodes().size() : names(cluster.ids()),
-                                kept.isEmpty() ? "" : ", and keeps " + DisplayFormat.list(kept));
+                                kept.isEmpty() ? "" : ", with " + DisplayFormat.list(kept));
         if (onlySize && unlisted.isEmpty()) {
             return contrast + "To grow it, start once with --nodes=" + file.nodes().size() + ".";
         }
@@ -153,7 +175,10 @@ final class StartNotes {
                 + advice
                 + (kept.isEmpty()
                         ? "."
-                        : ", and start again. To change only the settings, " + listThem + ".");
+                        : ", and start again. To change only the settings, " + listThem + ".")
+                + (membersFromFile
+                        ? " After that command, the file no longer adds or removes nodes."
+                        : "");
     }
 
     private static String commands(List<NodeId> toAdd, List<NodeId> toRemove) {

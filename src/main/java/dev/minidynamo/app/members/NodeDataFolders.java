@@ -23,9 +23,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,13 +97,25 @@ public record NodeDataFolders(Path root) {
         }
     }
 
-    /** Returns the newest ring that a node of this cluster has saved, or null if there is none. */
+    /**
+     * Returns the newest ring that a node of this cluster has saved, or null if there is none. A
+     * node that has left may have saved the same ring, but with addresses that are outdated by now,
+     * so the folder of a member takes precedence.
+     */
     public @Nullable Membership newestRing(String cluster) {
-        return all().stream()
-                .map(NodeDataFolders::ring)
-                .filter(Objects::nonNull)
-                .filter(ring -> ring.config().cluster().equals(cluster))
-                .max(Comparator.comparingLong(Membership::epoch))
+        record Saved(Membership ring, boolean byMember) {}
+        List<Saved> rings = new ArrayList<>();
+        for (NodeId node : nodes()) {
+            Membership ring = ring(of(node));
+            if (ring != null && ring.config().cluster().equals(cluster)) {
+                rings.add(new Saved(ring, ring.contains(node)));
+            }
+        }
+        return rings.stream()
+                .max(
+                        Comparator.comparingLong((Saved saved) -> saved.ring.epoch())
+                                .thenComparing(Saved::byMember))
+                .map(Saved::ring)
                 .orElse(null);
     }
 

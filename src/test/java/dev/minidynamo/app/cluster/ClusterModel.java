@@ -52,6 +52,7 @@ record ClusterModel(ClusterConfig file, Membership ring, Set<NodeId> folders) {
         return new StartFacts(
                 "nodes.json",
                 file,
+                /* overridden= */ false,
                 isDefault ? ClusterModel::ofSize : null,
                 nodesFlag,
                 ring,

@@ -55,7 +55,7 @@ class StartPlanTest {
         assertThat(single.plan(null).cluster()).isEqualTo(ofSize(1));
         assertThat(single.lines(null))
                 .containsExactly(
-                        "nodes.json lists 3 nodes, but the cluster in data has 1, and keeps N=1,"
+                        "nodes.json lists 3 nodes, but the cluster in data has 1, with N=1,"
                                 + " R=1 and W=1. To grow it, start once with --nodes=3.");
         assertThat(single.lines(1)).isEmpty();
         assertThat(single.withFile(null).lines(null)).isEmpty();
@@ -82,6 +82,42 @@ class StartPlanTest {
                                 + " 1 to 2.");
         assertThat(StartNotes.linesAboutNextStart(changed.start(2).plan(2)).getFirst())
                 .startsWith("At the next start with --nodes=2, N goes from 1 to 2");
+    }
+
+    @Test
+    void theFileIsNamedAsTheCauseOnlyOfWhatItSays() {
+        ClusterModel two = CLONE.withFile(file(ofSize(2).nodes(), 1, 1, 1)).start(null);
+        assertThat(two.withFile(SHIPPED).lines(null))
+                .satisfiesExactly(
+                        first ->
+                                assertThat(first)
+                                        .startsWith(
+                                                "This start changes the cluster: N goes from 1 to"
+                                                        + " 2"),
+                        second -> assertThat(second).contains("has 2, with N=2."));
+    }
+
+    @Test
+    void theAdviceToRemoveANodeNamesItsCost() {
+        assertThat(CLONE.start(4).lines(null).getFirst())
+                .endsWith(
+                        "\"nodes remove n4\". After that command, the file no longer adds or"
+                                + " removes nodes.");
+        assertThat(JOINED.lines(null).getFirst()).endsWith("\"nodes remove n4\".");
+    }
+
+    @Test
+    void aChangeThatTheNodesHaveNotMadeIsAWarningThatNamesTheMissingMembers() {
+        ClusterModel edited = THREE.withFile(ofSize(2));
+
+        assertThat(
+                        StartNotes.linesAboutUnmadeChanges(
+                                edited.facts(null), edited.plan(null), SHIPPED))
+                .satisfiesExactly(
+                        first ->
+                                assertThat(first)
+                                        .contains("not made this change yet: n3 is removed"),
+                        second -> assertThat(second).contains("were not started: n3."));
     }
 
     @Test

@@ -67,6 +67,18 @@ class NodeDataFoldersTest {
         assertThat(folders.newestRing("test")).isNull();
     }
 
+    @Test
+    void theRingOfAMemberCountsBeforeTheSameRingOfANodeThatHasLeft() throws IOException {
+        Membership before = Membership.of(at(21_100, 2, 2)).agreed();
+        Membership moved = before.updatedBy(at(21_200, 2, 2));
+        for (String left : List.of("a", "m", "n4", "z")) {
+            write(left, before);
+        }
+        write("n2", moved);
+
+        assertThat(folders.newestRing("demo")).isEqualTo(moved);
+    }
+
     private static ClusterConfig at(int firstPort, int r, int w) {
         List<ClusterConfig.Member> members = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -103,6 +115,10 @@ class NodeDataFoldersTest {
         assertThat(root.resolve("n3")).exists();
 
         write("n1", THREE.without(N3));
+        try (FileDisk _ = FileDisk.open(root.resolve("n3"))) {
+            folders.clear(N3);
+            assertThat(root.resolve("n3")).as("while a node runs with it").exists();
+        }
         folders.clear(N3);
 
         assertThat(root.resolve("n3")).doesNotExist();

@@ -8,6 +8,7 @@ import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.config.DefaultCluster;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreFiller;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RunningProgram;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +123,7 @@ class ChangedClusterIT {
     }
 
     @Test
-    void theFileStillAddsANodeAfterTheDashboardHasAddedAndRemovedOne() {
+    void theFileStillAddsANodeAfterTheDashboardHasAddedAndRemovedOne() throws IOException {
         String[] flags = {
             "--config=" + folder.path().resolve("nodes.json"), "--listen=127.0.0.1:" + port
         };
@@ -141,6 +144,24 @@ class ChangedClusterIT {
         assertThat(folder.read("start2.log"))
                 .contains("nodes.json changes the cluster: n2 joins, N goes from 1 to 2")
                 .contains("The members have changed from [n1] to [n1, n2].")
-                .doesNotContain("n2 is stopped");
+                .doesNotContain("n2 is stopped", "from [n1, n2] to [n1]");
+
+        aNodeThatMayNotJoinKeepsRunningAndTheStartSaysSo(flags);
+    }
+
+    /** The folder of n3 has a key, and does not know which tombstones have been removed. */
+    private void aNodeThatMayNotJoinKeepsRunningAndTheStartSaysSo(String[] flags)
+            throws IOException {
+        Path ofN3 = folder.path().resolve("data/n3");
+        StoreFiller.fill(ofN3, "demo", "n3", 1, 1);
+        Files.delete(ofN3.resolve("kv/horizon"));
+        folder.write("nodes.json", new DefaultCluster(3, port).json());
+
+        start(flags);
+
+        assertThat(folder.read("start3.log"))
+                .contains("is up: 2 nodes, N=2", "have not made this change yet: n3 joins")
+                .contains("n3 holds data of an earlier life")
+                .doesNotContain("n3 is stopped");
     }
 }
