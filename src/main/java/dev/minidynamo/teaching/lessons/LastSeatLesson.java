@@ -101,9 +101,9 @@ final class LastSeatLesson {
      */
     private static void bookOnDifferentNodes(LessonScript script) {
         script.step(
-                "They read again, and then {2} is cut off. What if each node took a name only while"
-                        + " its own copy is free? Every such check would pass here, yet the copies"
-                        + " differ.");
+                "The seat is reset, both read it, and {2} is cut off. What if each node took a name"
+                        + " only while its own copy is free? Every such check would pass, yet the"
+                        + " copies differ.");
         beginRace(script, "If each node checked its own copy");
         script.recorder.showHints(false);
         script.deliverHints(false);
@@ -135,9 +135,9 @@ final class LastSeatLesson {
 
     private static void refuseConditions(LessonScript script) {
         script.step(
-                "They start again, with a condition. Both writes are refused: to agree, the nodes"
-                        + " need R + W > N, so that each writer sees the other. Raise R or W to"
-                        + " continue.");
+                "The seat is reset, and both add a condition. Both writes are refused: to agree,"
+                    + " the nodes need R + W > N, so that each writer sees the other. Raise R or W"
+                    + " to continue.");
         beginRace(script, WITH_CONDITION);
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
@@ -146,15 +146,15 @@ final class LastSeatLesson {
 
     private static void bookWithConditions(LessonScript script) {
         script.step(
-                "They start again, with a condition. The nodes now agree first, by Paxos. {1} opens"
-                        + " ballot 1, a numbered attempt to choose one name. {w} of {n} nodes must"
-                        + " accept it.");
+                "The seat is reset. With a condition, the nodes agree first, by Paxos. The proposer"
+                    + " {1} opens ballot 1, a numbered attempt to choose a name. {w} of {n} nodes"
+                    + " must accept it.");
         beginRace(script, WITH_CONDITION);
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
         script.await(() -> script.quorumHolds(HiddenKey.BALLOT, ANN));
 
         script.step(
-                "{1} stores Ann's name as a proposal, which also needs {w} of {n} nodes. Bob's"
+                "As the proposer, {1} stores Ann's name as a proposal on {w} of {n} nodes. Bob's"
                         + " write arrives, finds ballot 1 and waits, because a higher ballot would"
                         + " interrupt it.");
         script.as("Bob").beginPutIfUnchanged(BOB, "Bob");
@@ -169,7 +169,7 @@ final class LastSeatLesson {
 
     private static void delayAnnsBallot(LessonScript script) {
         script.step(
-                "They start again. Ann's ballot 2 is slow, so ballot 3 overtakes it and chooses"
+                "The seat is reset. Ann's ballot 2 is slow, so ballot 3 overtakes it and chooses"
                         + " Bob. Two nodes refuse the late ballot 2, because it is lower. Ann gets"
                         + " 412.");
         beginRace(script, "With a condition, and a ballot that comes late");
@@ -189,7 +189,7 @@ final class LastSeatLesson {
 
     private static void killAnnsNode(LessonScript script, int ballot) {
         script.step(
-                "They start again. {1} proposes Ann in ballot "
+                "The seat is reset. {1} proposes Ann in ballot "
                         + ballot
                         + ", and is killed. Ann gets no answer."
                         + " If a ballot were a lock, the seat would stay locked by a dead node.");

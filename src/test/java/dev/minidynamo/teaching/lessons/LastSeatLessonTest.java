@@ -36,7 +36,7 @@ class LastSeatLessonTest {
         String annsNode = recording.nodes().get(owners.get(0));
         String bobsNode = recording.nodes().get(owners.get(1));
 
-        assertStep(4, annsNode + " opens ballot 1", FREED_AND_READ, "free");
+        assertStep(4, "The proposer " + annsNode + " opens ballot 1", FREED_AND_READ, "free");
         assertThat(held(4, 1))
                 .hasSizeGreaterThanOrEqualTo(w)
                 .containsOnly("1: ballot by " + annsNode);
@@ -163,6 +163,9 @@ class LastSeatLessonTest {
 
     private void assertStep(int step, String says, String answers, String... seats) {
         assertThat(recording.steps().get(step).text()).contains(says);
+        if (step > 0 && answers.startsWith(FREED_AND_READ)) {
+            assertThat(recording.steps().get(step).text()).startsWith("The seat is reset");
+        }
         assertThat(answers(step)).as(says).isEqualTo(answers);
         assertThat(held(step, 0)).as(says).containsOnly(seats);
     }
