@@ -154,7 +154,9 @@ public final class SnapshotAssembler {
 
     /** Returns why a node cannot serve; null for a member whose process runs. */
     private @Nullable NodeCondition absence(NodeProcessView view, Ring ring) {
-        if (!ring.members().contains(view.id()) && view.state().running()) {
+        // The process of a new node is stopped until it has been launched.
+        boolean launching = view.state() == ProcessState.STOPPED && view.exitStatus() == null;
+        if (!ring.members().contains(view.id()) && (view.state().running() || launching)) {
             return NodeCondition.STARTING;
         }
         return switch (view.state()) {

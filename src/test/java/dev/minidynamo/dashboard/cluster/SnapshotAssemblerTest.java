@@ -95,4 +95,23 @@ class SnapshotAssemblerTest {
 
         assertThat(news).isEqualTo(IntStream.range(10, 130).boxed().toList());
     }
+
+    @ParameterizedTest
+    @CsvSource({"STOPPED, , STARTING", "STOPPED, 0, DOWN", "CRASHED, 1, DOWN"})
+    void aNewNodeIsNotDownBeforeItHasRun(
+            ProcessState state, Integer exitStatus, NodeCondition expected) {
+        NodeProcessView view =
+                new NodeProcessView(
+                        new NodeId("n4"), "n4:1", state, null, 0, exitStatus, 0, "", true);
+
+        ClusterSnapshot cluster =
+                new SnapshotAssembler(new CopyPoller(null))
+                        .next(
+                                SampleSnapshots.NOW,
+                                new Ring(SampleSnapshots.cluster(3)),
+                                List.of(view),
+                                Map.of());
+
+        assertThat(cluster.nodes().getFirst().condition()).isEqualTo(expected);
+    }
 }
