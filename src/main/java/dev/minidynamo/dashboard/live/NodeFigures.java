@@ -156,8 +156,8 @@ public record NodeFigures(
         }
         return DisplayFormat.ago(status.lastRunMillis(), now)
                 + (status.lastPeer() == null ? "" : " with " + status.lastPeer())
-                + ", "
-                + DisplayFormat.number(status.totalPulled())
-                + " pulled";
+                + "; "
+                + DisplayFormat.count(status.totalPulled(), "key")
+                + " pulled since its start";
     }
 }

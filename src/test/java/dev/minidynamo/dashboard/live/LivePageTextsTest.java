@@ -50,6 +50,15 @@ class LivePageTextsTest {
     }
 
     @Test
+    void theTotalOfAntiEntropyIsNotTakenForItsLastRound() {
+        Map<String, Object> rounds =
+                Map.of("lastRunMillis", SampleSnapshots.NOW, "lastPeer", "n3", "totalPulled", 30);
+
+        assertThat(values(SampleSnapshots.told(healthy(3), "n1", Map.of("antiEntropy", rounds))))
+                .containsEntry("n1.ae", "0 s ago with n3; 30 keys pulled since its start");
+    }
+
+    @Test
     void aNodeThatCannotCatchUpSaysForWhichNodeItWaits() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         assertThat(values(waiting(all, "n3", "n2")))
