@@ -2,7 +2,7 @@
 import { on } from "./bus.js";
 import { keep, recall } from "./storage.js";
 
-const STEPS = ["traffic", "kill", "restart", "import", "fallback"];
+const STEPS = ["traffic", "kill", "restart", "fallback", "import"];
 const done = new Set(recall("first-steps")?.split(" "));
 
 export function startFirstSteps() {

@@ -26,6 +26,7 @@ export function startScenarios() {
     requested = submitter?.dataset.run ?? "";
     leading = true;
   });
+  document.getElementById("step-fallback")?.addEventListener("click", () => (leading = true));
   on("acted", (form) => form.matches(".scenario-list") && show(requested));
   for (const news of ["snapshot", "delta"]) on(news, ({ fragments }) => fragments?.scenarios && followRun());
 }

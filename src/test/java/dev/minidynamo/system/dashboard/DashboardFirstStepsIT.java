@@ -92,7 +92,7 @@ class DashboardFirstStepsIT extends DashboardFixture {
     }
 
     @Test
-    void threeStepsLeadThroughTheFirstFailureAndThenToTheGuideOfKeys() {
+    void threeStepsLeadThroughTheFirstFailureAndThenToAFallbackAndTheGuideOfKeys() {
         Page page = newcomer(1400, 900);
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);
         assertThat(violations(page)).isEmpty();
@@ -103,17 +103,21 @@ class DashboardFirstStepsIT extends DashboardFixture {
         seen(page.locator("[data-step=kill][data-done]")).hasText("Kill n3");
         seen(page.locator("#last-events").getByText("was killed")).isInViewport();
         page.getByLabel("Restart n3").click();
-        seen(page.locator("#step-import")).isVisible();
+        seen(page.locator("#step-fallback")).isVisible();
+        seen(page.locator("#step-import")).isHidden();
         seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
-        page.locator("#traffic").click();
-        seen(page.locator("#traffic")).hasAttribute("aria-checked", "false");
+        assertThat(violations(page)).isEmpty();
 
+        page.locator("#step-fallback").click();
+        seen(page.locator("#story-title")).hasText("Sloppy quorum and hinted handoff");
+        seen(page.locator("#traffic")).hasAttribute("aria-checked", "false");
+        page.locator("#abort-scenario").click();
+        seen(page.locator(".verdict")).hasText("Aborted.");
+
+        page.locator("[data-nav=live]").click();
+        seen(page.locator("#step-fallback")).isHidden();
         page.locator("#step-import").click();
         seen(page.locator("#guide")).isVisible();
-        page.locator("[data-nav=live]").click();
-        seen(page.locator("#step-import")).isHidden();
-        page.locator("#step-fallback").click();
-        seen(page.locator("#report-title")).hasText("Sloppy quorum and hinted handoff");
     }
 
     @Test
