@@ -21,7 +21,8 @@ public final class RingFragments {
 
     record Discs(List<NodeHead> heads, RingGeometry ring) {}
 
-    record KeyOnRing(KeyRow drawn, List<Delivery> deliveries, RingGeometry ring) {}
+    /** {@code first} is the node of the stripe in which the key lies. */
+    record KeyOnRing(KeyRow drawn, NodeHead first, List<Delivery> deliveries, RingGeometry ring) {}
 
     record Walk(KeyRow drawn, RingGeometry ring) {}
 
@@ -45,7 +46,11 @@ public final class RingFragments {
                 new Fragment(
                         "parts/live",
                         "ring-key",
-                        new KeyOnRing(table.drawn(), table.deliveries(), ring)),
+                        new KeyOnRing(
+                                table.drawn(),
+                                cluster.head(table.drawn().walk().stripes().getFirst().node()),
+                                table.deliveries(),
+                                ring)),
                 new Fragment("parts/live", "walk", new Walk(table.drawn(), ring)));
     }
 }

@@ -14,11 +14,16 @@ import java.util.Set;
  * The way on the ring from a key to its last owner (Dynamo, SOSP 2007, §4.3). Angles are in
  * degrees, clockwise from twelve o'clock.
  *
- * @param angle the place of the key
- * @param length the angle from the key to the end of the last stripe
+ * @param angle the place of the key's mark. It is a little before the key if the mark would hide
+ *     the rest of the first stripe
+ * @param firstLength the angle from the mark to the end of the first stripe
+ * @param length the angle from the mark to the end of the last stripe
  * @param stripes the virtual nodes on the way
  */
-public record RingWalk(double angle, double length, List<Stripe> stripes) {
+public record RingWalk(double angle, double firstLength, double length, List<Stripe> stripes) {
+
+    /** Half of the mark's width, and a few pixels of the first stripe even on a small ring. */
+    static final double MIN_FIRST_LENGTH = 2;
 
     /**
      * One virtual node.
@@ -46,9 +51,12 @@ public record RingWalk(double angle, double length, List<Stripe> stripes) {
             stripes.add(new Stripe(vnode.node().value(), place));
             end = vnode.token();
         }
+        double rest = RingGeometry.degrees(vnodes.get(first % vnodes.size()).token() - key.token());
+        double shift = Math.max(0, MIN_FIRST_LENGTH - rest);
         return new RingWalk(
-                RingGeometry.degrees(key.token()),
-                RingGeometry.degrees(end - key.token()),
+                (RingGeometry.degrees(key.token()) - shift + 360) % 360,
+                rest + shift,
+                RingGeometry.degrees(end - key.token()) + shift,
                 stripes);
     }
 }
