@@ -4,8 +4,10 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
@@ -14,6 +16,7 @@ import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
+import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,8 @@ import java.util.stream.Stream;
 /**
  * What the big screen shows at one moment.
  *
- * @param row the key that the screen follows; null if there is none yet
+ * @param row the key that the screen follows; null if there is none yet, or if it shows several
+ *     keys or logs
  * @param chosen whether a link or the console has named this key. If not, it is one that changes
  * @param sides the nodes in columns: the sides of a split, or else the halves that <i>Split the
  *     network</i> would separate, so that no node moves when the button is pressed
@@ -42,52 +46,115 @@ public record BigScreen(
     /**
      * One node.
      *
-     * @param cell what it has of the key; null if there is no key
+     * @param copies what it has of each key that the screen shows
+     * @param log null unless the screen shows logs instead of keys
+     * @param loaded what it has loaded at a recent start, or an empty text
+     */
+    public record NodeCard(
+            String node, List<KeyOnCard> copies, @Nullable LogCard log, String loaded) {}
+
+    /**
+     * What one node has of one key.
+     *
+     * @param label the name of the key; empty if the screen shows only this key
      * @param note the state of its copy or, if the copy is current, the repair that brought it
      * @param hints its hints. Those with the same values are one tag with several targets
      */
-    public record NodeCard(
-            String node, @Nullable CopyCell cell, String note, List<HintTag> hints) {}
+    public record KeyOnCard(String label, CopyCell cell, String note, List<HintTag> hints) {}
 
     /** Without a {@code chosen} key, the screen follows the same key as the ring on Live. */
     public static BigScreen of(
             ClusterSnapshot cluster, @Nullable Key chosen, ConsoleHistory history) {
         Key key = chosen == null ? KeyCopiesTable.mostActive(cluster) : chosen;
-        String headline = new ClusterHeadline(cluster).brief();
-        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         if (key == null) {
             return withoutKey(
-                    cluster, "Put a value or switch on Traffic, and this screen follows a key.");
+                    cluster,
+                    null,
+                    "Put a value or switch on Traffic, and this screen follows a key.",
+                    node -> card(cluster, node, List.of()));
         }
+        return withKey(cluster, null, key, chosen != null, history.about(key));
+    }
+
+    /** Returns the screen beside a scenario, which shows only what the scenario is about. */
+    static BigScreen of(ClusterSnapshot cluster, ScenarioStory story) {
+        ExplainedCut cut = story.display().cut();
+        Key key = story.followedKey();
+        return switch (story.display().focus()) {
+            case LAST_KEY ->
+                    key == null
+                            ? withoutKey(cluster, cut, "", node -> card(cluster, node, List.of()))
+                            : withKey(cluster, cut, key, true, List.of());
+            case ALL_KEYS -> withKeys(cluster, cut, story.keys());
+            case LOGS -> withoutKey(cluster, cut, "", node -> logCard(cluster, node, ""));
+            case STARTS ->
+                    withoutKey(
+                            cluster,
+                            cut,
+                            "",
+                            node -> logCard(cluster, node, loaded(cluster, node)));
+        };
+    }
+
+    private static BigScreen withKey(
+            ClusterSnapshot cluster,
+            @Nullable ExplainedCut cut,
+            Key key,
+            boolean chosen,
+            List<ConsoleAnswer> answers) {
+        NetworkSplit split = drawnSplit(cluster, cut);
         KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
         KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
         return new BigScreen(
-                headline,
+                new ClusterHeadline(cluster, cut).brief(),
                 new KeyHeadline(row.label(), copies, split).text(),
                 row,
-                chosen != null,
+                chosen,
                 split != null,
-                sides(cluster, split, node -> card(node, row, copies)),
-                history.about(key));
+                sides(cluster, split, node -> card(cluster, node, onlyKey(node, row, copies))),
+                answers);
     }
 
-    /** Returns a screen with empty cards, and with {@code advice} below its headline. */
-    static BigScreen withoutKey(ClusterSnapshot cluster, String advice) {
-        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
+    /** To make room for several keys, the cards leave out hints and repairs. */
+    private static BigScreen withKeys(
+            ClusterSnapshot cluster, @Nullable ExplainedCut cut, List<Key> keys) {
+        List<KeyRow> rows =
+                keys.stream()
+                        .map(key -> cluster.copies().compare(key, cluster.ring()))
+                        .map(copies -> KeyCopiesTable.row(cluster, copies, List.of()))
+                        .toList();
+        return withoutKey(cluster, cut, "", node -> card(cluster, node, labelledKeys(node, rows)));
+    }
+
+    /** Returns a screen that follows no single key, with {@code advice} below its headline. */
+    private static BigScreen withoutKey(
+            ClusterSnapshot cluster,
+            @Nullable ExplainedCut cut,
+            String advice,
+            Function<NodeSnapshot, NodeCard> card) {
+        NetworkSplit split = drawnSplit(cluster, cut);
         return new BigScreen(
-                new ClusterHeadline(cluster).brief(),
+                new ClusterHeadline(cluster, cut).brief(),
                 advice,
                 null,
                 false,
                 split != null,
-                sides(cluster, split, node -> new NodeCard(node, null, "", List.of())),
+                sides(cluster, split, card),
                 List.of());
+    }
+
+    /** The cards do not move for a cut that the headline explains. */
+    private static @Nullable NetworkSplit drawnSplit(
+            ClusterSnapshot cluster, @Nullable ExplainedCut cut) {
+        return NetworkSplit.of(cluster)
+                .filter(split -> cut == null || !cut.explains(split, cluster))
+                .orElse(null);
     }
 
     private static List<List<NodeCard>> sides(
             ClusterSnapshot cluster,
             @Nullable NetworkSplit split,
-            Function<String, NodeCard> card) {
+            Function<NodeSnapshot, NodeCard> card) {
         List<String> nodes = cluster.nodes().stream().map(NodeSnapshot::id).toList();
         int half = nodes.size() / 2;
         Stream<List<String>> sides =
@@ -100,19 +167,45 @@ public record BigScreen(
                                                 .filter(node -> split.sideOf(node) == 0)
                                                 .toList()));
         return sides.filter(side -> !side.isEmpty())
-                .map(side -> side.stream().map(card).toList())
+                .map(side ->
+                        side.stream().flatMap(id -> cluster.node(id).stream()).map(card).toList())
                 .toList();
     }
 
-    private static NodeCard card(String node, KeyRow row, KeyCopyComparison copies) {
+    private static NodeCard card(
+            ClusterSnapshot cluster, NodeSnapshot node, List<KeyOnCard> copies) {
+        return new NodeCard(
+                node.id(), copies, null, node.hasJustRecovered() ? loaded(cluster, node) : "");
+    }
+
+    private static NodeCard logCard(ClusterSnapshot cluster, NodeSnapshot node, String loaded) {
+        return new NodeCard(node.id(), List.of(), LogCard.of(cluster, node), loaded);
+    }
+
+    private static String loaded(ClusterSnapshot cluster, NodeSnapshot node) {
+        return NodeStart.of(cluster, node).map(NodeStart::phrase).orElse("");
+    }
+
+    private static List<KeyOnCard> onlyKey(
+            NodeSnapshot node, KeyRow row, KeyCopyComparison copies) {
         for (int i = 0; i < row.cells().size(); i++) {
             CopyCell cell = row.cells().get(i);
-            if (cell.node().equals(node)) {
+            if (cell.node().equals(node.id())) {
                 String note = note(cell, copies.holdings().get(i));
-                return new NodeCard(node, cell, note, cell.joinedHints());
+                return List.of(new KeyOnCard("", cell, note, cell.joinedHints()));
             }
         }
-        return new NodeCard(node, null, "", List.of());
+        return List.of();
+    }
+
+    private static List<KeyOnCard> labelledKeys(NodeSnapshot node, List<KeyRow> rows) {
+        return rows.stream()
+                .flatMap(row ->
+                        row.cells().stream()
+                                .filter(cell -> cell.node().equals(node.id()))
+                                .map(cell ->
+                                        new KeyOnCard(row.label(), cell, cell.note(), List.of())))
+                .toList();
     }
 
     private static String note(CopyCell cell, Holding holding) {

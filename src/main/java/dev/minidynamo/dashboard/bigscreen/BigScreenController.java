@@ -186,11 +186,10 @@ public class BigScreenController {
         ScenarioPanel panel = scenarios.panel(layout.scenario());
         ScenarioStory story = panel == null ? null : panel.story();
         Key key = follow(target, panel);
-        boolean awaitsKey = story != null && key == null;
         BigScreen screen =
-                awaitsKey
-                        ? BigScreen.withoutKey(moment.snapshot(), "")
-                        : BigScreen.of(moment.snapshot(), key, history);
+                story == null
+                        ? BigScreen.of(moment.snapshot(), key, history)
+                        : BigScreen.of(moment.snapshot(), story);
         List<Fragment> all =
                 new ArrayList<>(cardsAndControls(moment, target, screen, layout.address()));
         all.add(

@@ -49,10 +49,11 @@ public record ScreenNode(
                 usual ? List.of(pause, main) : List.of(main));
     }
 
-    /** Whether the card shows a copy that only the disk of a dead node has. */
+    /** Whether the card shows a copy or a hint that only the disk of a dead node has. */
     public boolean onDiskOnly() {
         return head.condition().equals("down")
-                && card.cell() != null
-                && !card.cell().values().isEmpty();
+                && card.copies().stream()
+                        .anyMatch(
+                                copy -> !copy.cell().values().isEmpty() || !copy.hints().isEmpty());
     }
 }

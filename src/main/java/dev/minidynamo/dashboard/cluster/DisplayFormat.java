@@ -34,6 +34,11 @@ public final class DisplayFormat {
         return CLOCK.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
     }
 
+    /** Like {@link #clock}, with milliseconds: 15:32:07.041. */
+    public static String exactClock(long millis) {
+        return clock(millis) + String.format(Locale.ROOT, ".%03d", millis % 1_000);
+    }
+
     /** Formats a duration in one unit, rounded down: 12 s, 3 min, 2 h, 5 d. */
     public static String duration(long millis) {
         Duration time = Duration.ofMillis(Math.max(0, millis));

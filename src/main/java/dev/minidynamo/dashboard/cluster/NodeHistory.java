@@ -44,6 +44,10 @@ final class NodeHistory {
     private Phase phase;
     private NodeCondition listed = NodeCondition.UP;
     private long processMillis;
+
+    /** The start time of the last process for which {@link #listStart} has listed an event. */
+    private long listedStartMillis;
+
     private @Nullable NodeProcessEvent processEnd;
     private @Nullable NodeOutage outage;
     private @Nullable Consumer<String> hintsEvent;
@@ -67,6 +71,7 @@ final class NodeHistory {
     void update(ClusterSnapshot before, ClusterSnapshot cluster, NodeSnapshot node) {
         if (phase == Phase.FIRST_START) {
             if (isUsualStart(cluster, node)) {
+                listStart(cluster, node);
                 if (node.healthy() && !cluster.isCatchingUp(node)) {
                     phase = Phase.UP;
                     processMillis = node.report().startedMillis();
@@ -91,7 +96,19 @@ final class NodeHistory {
         } else {
             ended = null;
         }
+        listStart(cluster, node); // a quick restart can lie between two snapshots
         listUnreachablePeers(cluster, node);
+    }
+
+    /** Lists once what a process has loaded, unless it had run for long when it was first seen. */
+    private void listStart(ClusterSnapshot cluster, NodeSnapshot node) {
+        NodeStart start = NodeStart.of(cluster, node).orElse(null);
+        if (start != null
+                && node.report().startedMillis() != listedStartMillis
+                && node.uptimeMillis() - start.tookMillis() < MAX_START_MILLIS) {
+            listedStartMillis = node.report().startedMillis();
+            output.add("storage", "loaded", start.phrase());
+        }
     }
 
     /** A node may have reported a moment before its last hints arrived. */
@@ -136,6 +153,7 @@ final class NodeHistory {
         if (!node.healthy()) {
             listAbsence(node);
         }
+        listStart(cluster, node);
         if (hasNewEmptyDisk(node)) {
             processMillis = node.report().startedMillis();
             current.markEmpty();

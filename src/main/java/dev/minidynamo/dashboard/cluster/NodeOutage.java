@@ -98,9 +98,10 @@ final class NodeOutage {
      */
     String describeCatchUp(ClusterSnapshot cluster, NodeSnapshot node, long endMillis) {
         String took = "has caught up in " + duration(endMillis - backMillis);
-        String keys = DisplayFormat.count(node.report().store().liveKeys(), "key");
         if (empty) {
-            return took + ": it got " + keys;
+            return took
+                    + ": it got "
+                    + DisplayFormat.count(node.report().store().liveKeys(), "key");
         }
         long hints = hintsGot(cluster, node);
         List<String> got = new ArrayList<>();
@@ -110,10 +111,7 @@ final class NodeOutage {
         if (node.report().antiEntropy().totalPulled() > (isSameProcess(node) ? pulledBefore : 0)) {
             got.add("repairs by anti-entropy");
         }
-        return took
-                + (got.isEmpty() ? "" : ": it got " + DisplayFormat.list(got))
-                + ", and has "
-                + keys;
+        return took + (got.isEmpty() ? "" : ": it got " + DisplayFormat.list(got));
     }
 
     /** Snapshots are a second apart, so nothing is known to be quicker. */

@@ -3,10 +3,14 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.lag.NodeLag;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +18,18 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
-public record ClusterHeadline(ClusterSnapshot snapshot) {
+/**
+ * The headline of the page: what is wrong, whether writes go on, and who keeps hints.
+ *
+ * @param cut a cut that a running scenario explains, if there is one
+ */
+public record ClusterHeadline(ClusterSnapshot snapshot, @Nullable ExplainedCut cut) {
 
-    String text() {
+    public ClusterHeadline(ClusterSnapshot snapshot) {
+        this(snapshot, null);
+    }
+
+    public String text() {
         return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
     }
 
@@ -75,7 +87,10 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     private String writesGoOn() {
         boolean allRun = snapshot.running().count() == snapshot.nodes().size();
-        return allRun && NetworkSplit.of(snapshot).isPresent()
+        return allRun
+                        && NetworkSplit.of(snapshot)
+                                .filter(split -> explain(split).isEmpty())
+                                .isPresent()
                 ? "each side takes sloppy writes"
                 : "writes go on";
     }
@@ -87,8 +102,11 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     private List<String> faults(Function<NetworkSplit, String> splitText) {
         List<String> faults = new ArrayList<>();
-        Optional<String> split = NetworkSplit.of(snapshot).map(splitText);
-        split.ifPresent(faults::add);
+        Optional<NetworkSplit> split = NetworkSplit.of(snapshot);
+        Optional<String> explained = split.flatMap(this::explain);
+        if (explained.isEmpty()) {
+            split.map(splitText).ifPresent(faults::add);
+        }
         for (NodeCondition condition : NodeCondition.values()) {
             if (condition != NodeCondition.UP
                     && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
@@ -122,7 +140,14 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                                 + " to catch up");
             }
         }
+        explained.ifPresent(faults::add);
         return faults;
+    }
+
+    private Optional<String> explain(NetworkSplit split) {
+        return cut != null && cut.explains(split, snapshot)
+                ? Optional.of(cut.describe(split))
+                : Optional.empty();
     }
 
     private static void addClause(List<String> faults, List<String> nodes, String phrase) {
@@ -223,35 +248,36 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return DisplayFormat.list(keepers) + keep + count + " for " + targets.getFirst();
     }
 
-    /** Describes a node that has just started and has received hints, if that is the last news. */
+    /** Describes a node that has just started, if that is the last news. */
     private Optional<String> describeRestart() {
-        for (NodeSnapshot node : snapshot.nodes()) {
-            LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
-            if (report != null
-                    && report.hintsReceived() > 0
-                    && report.start().foundData()
-                    && report.startedMillis() == node.report().startedMillis()
-                    && node.hasJustRecovered()
-                    && isLastNews(node)) {
-                return Optional.of(
-                        "%s is back: it %sreplayed %s from its disk, then received %s"
-                                .formatted(
-                                        node.id(),
-                                        report.start().snapshotKeys() == null
-                                                ? ""
-                                                : "loaded a snapshot and ",
-                                        DisplayFormat.count(
-                                                report.start().recovery().records(), "record"),
-                                        DisplayFormat.count(report.hintsReceived(), "hint")));
-            }
-        }
-        return Optional.empty();
+        return snapshot.nodes().stream()
+                .filter(node -> node.hasJustRecovered() && isLastNews(node))
+                .flatMap(node ->
+                        NodeStart.of(snapshot, node)
+                                .map(start ->
+                                        node.id()
+                                                + " is back: it "
+                                                + start.phrase()
+                                                + describeReceivedHints(node))
+                                .stream())
+                .findFirst();
     }
 
-    /** Whether no link has had a fault since a node's start, and no other has come back later. */
+    private String describeReceivedHints(NodeSnapshot node) {
+        LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
+        return report == null || report.hintsReceived() == 0
+                ? ""
+                : ", then received " + DisplayFormat.count(report.hintsReceived(), "hint");
+    }
+
+    /**
+     * Whether a node has returned to a running cluster, no link has had a fault since its start,
+     * and no other node has come back later.
+     */
     private boolean isLastNews(NodeSnapshot started) {
         long startMillis = started.lastReport().atMillis() - started.uptimeMillis();
         return snapshot.linkFaultMillis() < startMillis
+                && snapshot.nodes().stream().anyMatch(node -> node.sinceMillis() < startMillis)
                 && snapshot.nodes().stream()
                         .allMatch(node -> node.sinceMillis() <= started.sinceMillis());
     }

@@ -4,6 +4,7 @@ import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.lag.NodeLag;
 import dev.minidynamo.dashboard.live.Measure.Weight;
@@ -22,6 +23,8 @@ import java.util.List;
  * @param problem why the node's copies cannot be shown although it answers, or an empty text
  * @param hints the other figures about hints, such as the number that the node has yet to receive
  * @param note says that delivery is paused, or that nothing is known; usually empty
+ * @param loaded what the node has loaded at its start, or an empty text
+ * @param justStarted whether that start is recent, so that the page shows it without "All controls"
  */
 public record HintsAndDiskColumn(
         String node,
@@ -31,7 +34,9 @@ public record HintsAndDiskColumn(
         List<KeptHints> kept,
         List<Measure> hints,
         String note,
-        LogUsageChart disk) {
+        LogUsageChart disk,
+        String loaded,
+        boolean justStarted) {
 
     /** The number of the node's keys, and what the bar beside it shows of its {@link NodeLag}. */
     public record KeyBar(String keys, @Nullable Integer percent, boolean lacksWrites) {
@@ -68,7 +73,9 @@ public record HintsAndDiskColumn(
                 kept,
                 hints,
                 note(node, hints),
-                withSetAside(LogUsageChart.of(node, copies.report(), sliceBytes), node));
+                withSetAside(LogUsageChart.of(node, copies.report(), sliceBytes), node),
+                NodeStart.of(snapshot, node).map(NodeStart::phrase).orElse(""),
+                node.hasJustRecovered());
     }
 
     private static KeyBar keyBar(ClusterSnapshot snapshot, NodeSnapshot node) {

@@ -360,7 +360,7 @@ public record KeyCopiesTable(
                 place,
                 !current,
                 copy == null ? List.of() : ValueLabel.of(copy),
-                place == 0 ? "not an owner" : note(holding.state()),
+                place == 0 ? noteOfOtherNode(holding) : note(holding.state()),
                 current ? why(holding.change()) : "",
                 holding.hints().stream()
                         .map(hint ->
@@ -369,6 +369,11 @@ public record KeyCopiesTable(
                                         ValueLabel.of(hint.cell()),
                                         key.isReplaced(hint.cell())))
                         .toList());
+    }
+
+    /** A node that is not an owner keeps a hint only if it has stood in for an owner. */
+    private static String noteOfOtherNode(Holding holding) {
+        return holding.hints().isEmpty() ? "not an owner" : "fallback";
     }
 
     private static String note(State state) {

@@ -32,7 +32,6 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
     private static final int TOP = 4;
     private static final int HEIGHT = 16;
 
-    private static final String REPLACED = "records that a later write has replaced";
     private static final String TO_REPLAY =
             "a restart reads the records after the last snapshot, or all if there is none";
 
@@ -54,32 +53,18 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
         StoreStatus store = node.report().store();
         List<String> problems = problems(store, report);
         if (report == null) {
-            List<Measure> figures =
-                    List.of(
-                            size(store.log().bytes(), "on disk"),
-                            new Measure(
-                                    DisplayFormat.bytes(store.deadBytes()),
-                                    "replaced",
-                                    REPLACED,
-                                    Weight.USUAL));
+            List<Measure> figures = List.of(size(store.log().bytes(), "on disk"));
             return new LogUsageChart(
                     null, node.lastReport().atMillis() == 0 ? List.of() : figures, problems);
         }
         LogSpaceMap log = report.log();
-        List<Measure> figures =
-                new ArrayList<>(node.answering() ? ofRunning(log) : ofSilent(log, node));
-        if (node.answering() && report.start().foundData()) {
-            figures.addAll(
-                    ofStart(
-                            report.start(),
-                            node.hasJustRecovered() ? Weight.NOTABLE : Weight.MINOR));
-        }
+        List<Measure> figures = node.answering() ? ofRunning(log) : ofSilent(log, node);
         return new LogUsageChart(paths(log, sliceBytes), figures, problems);
     }
 
     private static List<Measure> ofRunning(LogSpaceMap log) {
         List<Measure> figures =
-                new ArrayList<>(List.of(records(log), size(log.bytes(), "on disk"), replaced(log)));
+                new ArrayList<>(List.of(records(log), size(log.bytes(), "on disk")));
         if (log.snapshotBytes() != null) {
             figures.add(Measure.of(log.replayRecords(), "since snapshot", TO_REPLAY, Weight.MINOR));
         }
@@ -97,31 +82,14 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
     /** A node that no longer answers may have written more after its last report. */
     private static List<Measure> ofSilent(LogSpaceMap log, NodeSnapshot node) {
         long toReplay = log.snapshotBytes() == null ? log.records() : log.replayRecords();
-        return List.of(
-                records(log).orMore(),
-                size(log.bytes(), "still on disk"),
-                node.condition() == NodeCondition.DOWN
-                        ? Measure.of(toReplay, "to replay", TO_REPLAY, Weight.NOTABLE).orMore()
-                        : replaced(log));
-    }
-
-    private static List<Measure> ofStart(StoreStatus.Start start, Weight weight) {
-        Measure replayed =
-                Measure.of(
-                        start.recovery().records(),
-                        "replayed in " + DisplayFormat.number(start.millis()) + " ms",
-                        "the records that the last start has read from the log",
-                        weight);
-        Long keys = start.snapshotKeys();
-        return keys == null
-                ? List.of(replayed)
-                : List.of(
-                        replayed,
-                        Measure.of(
-                                keys,
-                                "from snapshot",
-                                "the keys that the last start has loaded from a snapshot",
-                                Weight.MINOR));
+        Measure records = records(log).orMore();
+        Measure size = size(log.bytes(), "still on disk");
+        return node.condition() == NodeCondition.DOWN
+                ? List.of(
+                        records,
+                        size,
+                        Measure.of(toReplay, "to replay", TO_REPLAY, Weight.NOTABLE).orMore())
+                : List.of(records, size);
     }
 
     private static Measure records(LogSpaceMap log) {
@@ -135,11 +103,6 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
 
     private static Measure size(long bytes, String label) {
         return new Measure(DisplayFormat.bytes(bytes), label, "the size of the log", Weight.USUAL);
-    }
-
-    private static Measure replaced(LogSpaceMap log) {
-        return Measure.of(
-                Math.max(0, log.records() - log.liveRecords()), "replaced", REPLACED, Weight.USUAL);
     }
 
     private static List<String> problems(StoreStatus store, @Nullable LocalCopiesReport report) {

@@ -1,23 +1,33 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
 import dev.minidynamo.dashboard.scenario.ScenarioKeySet.Word;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** All nodes are killed while clients write, and no acknowledged write is lost. */
+/**
+ * All nodes are killed while clients write, and no acknowledged write is lost. One node has a
+ * snapshot, and therefore replays fewer records.
+ */
 final class DurabilityScenario implements Scenario.Script {
 
-    private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
+    /**
+     * Most of the writes come before the snapshot, so that it saves a visible part of the replay.
+     */
+    private static final int KEYS = 300;
 
     /** By then, all clients write at full speed. */
-    private static final int WRITES_BEFORE_KILL = 200;
+    private static final int WRITES_BEFORE_KILL = 100;
 
     private final ScenarioOperations operations;
     private final ScenarioCluster cluster;
@@ -25,6 +35,8 @@ final class DurabilityScenario implements Scenario.Script {
     private final String[] nodes;
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final AtomicInteger tried = new AtomicInteger();
+
+    private String startFromSnapshot = "";
 
     DurabilityScenario(ScenarioOperations operations) {
         this.operations = operations;
@@ -35,20 +47,62 @@ final class DurabilityScenario implements Scenario.Script {
 
     @Override
     public List<ScenarioStep> steps() {
+        operations.focusOn(Focus.LOGS);
         return List.of(
-                keys.firstStep(KEYS, nodes[0]),
+                keys.firstStep(
+                        KEYS,
+                        nodes[0],
+                        "Each owner appends every write to the write-ahead log on its disk, as one"
+                                + " record."),
+                new ScenarioStep(
+                        "Take a snapshot on " + nodes[0],
+                        "The snapshot saves the result of the log so far. At its next start, "
+                                + nodes[0]
+                                + " needs only the records after it.",
+                        this::takeSnapshot),
                 new ScenarioStep(
                         "Kill all nodes while clients write more keys",
-                        "Every node turns grey. The data is now only on the disks.",
+                        "The logs grow, and then every node is down. The data is now only on the"
+                                + " disks.",
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
-                        "Each node replays its log, and comes back with its values.",
-                        () -> operations.start(nodes)),
+                        "Each node replays its log to get its keys back. "
+                                + nodes[0]
+                                + " loads its snapshot, and replays only the records after it."
+                                + " Repairs add the few writes that were still on their way.",
+                        this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",
-                        "No value has changed or is missing.",
+                        "No value has changed or is missing. The nodes can have a few more keys:"
+                                + " writes that were stored, but not yet acknowledged.",
                         this::readAll));
+    }
+
+    private void takeSnapshot() {
+
+        cluster.takeSnapshot(nodes[0]);
+        String error =
+                Objects.requireNonNullElse(
+                        cluster.report(nodes[0]).store().snapshot().lastError(), "");
+        operations.check(error.isEmpty(), nodes[0] + " could not write a snapshot: " + error + ".");
+        operations.evidence(nodes[0] + " has written a snapshot");
+    }
+
+    private void start() throws InterruptedException {
+        operations.focusOn(Focus.STARTS);
+        operations.start(nodes);
+        Map<String, NodeStart> starts = cluster.starts();
+        starts.forEach((node, start) -> operations.evidence(node + " " + start.phrase()));
+        NodeStart start = starts.get(nodes[0]);
+        if (start != null) {
+            operations.check(start.fromSnapshot(), nodes[0] + " has not loaded its snapshot.");
+            String saving =
+                    "%s had to replay only %s"
+                            .formatted(nodes[0], DisplayFormat.count(start.records(), "record"));
+            operations.evidence("with its snapshot, " + saving);
+            startFromSnapshot = " With its snapshot, " + saving + ".";
+        }
     }
 
     private void killUnderLoad() throws InterruptedException {
@@ -109,6 +163,7 @@ final class DurabilityScenario implements Scenario.Script {
     @Override
     public String result() {
         return "All %d nodes were killed at once, in the middle of writing. After their restart, all %d acknowledged writes could be read."
-                .formatted(nodes.length, acknowledgedWrites());
+                        .formatted(nodes.length, acknowledgedWrites())
+                + startFromSnapshot;
     }
 }

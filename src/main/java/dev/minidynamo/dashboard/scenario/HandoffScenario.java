@@ -48,36 +48,52 @@ final class HandoffScenario implements Scenario.Script {
             steps.add(
                     new ScenarioStep(
                             "Add a node, so that each key has a fallback",
-                            "A new node appears. For each key, one node is now not an owner. That"
-                                    + " node is the key's fallback.",
+                            "So far, every node owns every key. With one more node, each key has a"
+                                + " spare node that can stand in for a dead owner: its fallback.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
         steps.add(
                 new ScenarioStep(
                         "Pause anti-entropy, and kill " + victim,
-                        victim + " turns grey, and shows what it had last.",
+                        victim
+                                + " is down. Anti-entropy, the repair in the background, is paused"
+                                + " so that only hints can bring "
+                                + victim
+                                + " what it misses.",
                         this::kill));
         steps.add(
                 new ScenarioStep(
                         "Write a new value for each key",
                         (withFallback
-                                        ? "The copies on %1$s become old. The fallback, which is"
-                                                + " not an owner, stands in for %1$s. It keeps each"
-                                                + " write as a hint: a yellow tag."
+                                        ? "The copies on %1$s become old. The fallback stands in"
+                                              + " for %1$s, and keeps each write as a hint: a"
+                                              + " yellow tag. A quorum that may include a fallback"
+                                              + " is called sloppy."
                                         : "The copies on %1$s become old. Each yellow tag is a"
                                               + " hint: a write that another node keeps for %1$s.")
                                 .formatted(victim),
                         this::write));
         steps.add(
                 new ScenarioStep(
-                        "Kill and restart the node with the hints",
-                        "That node turns grey, and comes back with the yellow tags.",
+                        "Kill and restart the "
+                                + (withFallback ? "fallback" : "node with the hints"),
+                        "The hints are on its disk, so it comes back with the yellow tags.",
                         this::restartKeeper));
         steps.add(
                 new ScenarioStep(
-                        "Start " + victim + ", and wait for the hints",
-                        "The yellow tags disappear, and " + victim + " gets the new values.",
+                        "Cut " + victim + " off, and start it",
+                        "A node starts with anti-entropy switched on, so the cut keeps that repair"
+                                + " out until it is paused again. "
+                                + victim
+                                + " still has the old values.",
+                        this::startCutOff));
+        steps.add(
+                new ScenarioStep(
+                        "Connect " + victim + ", and wait for the hints",
+                        "The cut ends. The yellow tags disappear, and "
+                                + victim
+                                + " gets the new values from the hints.",
                         this::deliver));
         return steps;
     }
@@ -99,6 +115,7 @@ final class HandoffScenario implements Scenario.Script {
     private void write() throws InterruptedException {
         keys.put(writer, Word.SECOND);
         cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
+        operations.openReplayAtLastFault();
         keeper = cluster.keeperOfHints(victim);
         hints = cluster.hintsFor(victim);
         operations.evidence(
@@ -121,9 +138,12 @@ final class HandoffScenario implements Scenario.Script {
                         .formatted(keeper, cluster.hintsFor(victim)));
     }
 
+    private void startCutOff() throws InterruptedException {
+        operations.cutOff(victim, "to keep anti-entropy out");
+        operations.start(victim); // this also pauses its anti-entropy
+    }
+
     private void deliver() throws InterruptedException {
-        cluster.cutOff(victim); // so that anti-entropy cannot run before start() disables it
-        operations.start(victim);
         cluster.clearLinkFaults();
         deliveryMillis =
                 cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
@@ -141,6 +161,11 @@ final class HandoffScenario implements Scenario.Script {
     public String result() {
         return "All %d writes succeeded while %s was down. %s kept %d hints through a kill, and delivered them within %s once it could reach %s."
                         .formatted(KEYS, victim, keeper, hints, duration(deliveryMillis), victim)
-                + (addedNode.isEmpty() ? "" : " " + addedNode + " was added only for this run.");
+                + (addedNode.isEmpty()
+                        ? ""
+                        : " "
+                                + addedNode
+                                + " was added only for this run; anti-entropy moves its keys"
+                                + " back.");
     }
 }

@@ -140,7 +140,7 @@ final class LastSeatScenario implements Scenario.Script {
         Read read = read(holder, seat, holder.name);
         operations.show(
                 ScenarioExchange.of(seat, "Get " + withoutRun(seat) + " (strict)", read)
-                        .compared(explanation));
+                        .compared(explanation, List.of()));
     }
 
     private Write bookIfUnchanged(Customer customer) {

@@ -7,6 +7,9 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.process.ControlException;
 import dev.minidynamo.process.LinkFaultRequest;
@@ -91,6 +94,27 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public Map<String, NodeReport> reports() {
         return client.reports();
+    }
+
+    @Override
+    public void updatePages() {
+        poller.look();
+    }
+
+    @Override
+    public Map<String, NodeStart> starts() {
+        poller.look();
+        ClusterSnapshot snapshot = poller.snapshot();
+        Map<String, NodeStart> starts = new LinkedHashMap<>();
+        for (NodeSnapshot node : snapshot.nodes()) {
+            NodeStart.of(snapshot, node).ifPresent(start -> starts.put(node.id(), start));
+        }
+        return starts;
+    }
+
+    @Override
+    public void takeSnapshot(String node) {
+        String _ = control.maintain(node, "snapshot");
     }
 
     @Override

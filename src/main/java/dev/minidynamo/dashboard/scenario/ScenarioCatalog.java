@@ -24,7 +24,7 @@ final class ScenarioCatalog {
                                     + " bread on the other side. A cart keeps both until a client"
                                     + " merges them. An ordinary key loses one write.",
                             List.of("P14"),
-                            35,
+                            40,
                             ShoppingCartScenario::new),
                     new Scenario(
                             "last-seat",
@@ -76,9 +76,10 @@ final class ScenarioCatalog {
                             "durability",
                             "Everything dies at once",
                             "All nodes get SIGKILL in the middle of writing. After the restart,"
-                                    + " every acknowledged write can be read.",
+                                + " every acknowledged write can be read. A snapshot shortens the"
+                                + " replay of the log.",
                             List.of("P1", "P2"),
-                            45,
+                            50,
                             DurabilityScenario::new),
                     new Scenario(
                             "grow-and-shrink",
@@ -92,11 +93,11 @@ final class ScenarioCatalog {
                     new Scenario(
                             "handoff",
                             "Sloppy quorum and hinted handoff",
-                            "Writes succeed while a replica is down. Another node keeps them as"
-                                    + " hints on its disk, which survive a kill, and delivers them"
-                                    + " when the replica is back.",
+                            "Writes succeed while an owner is down. A fallback keeps them as hints"
+                                + " on its disk, which survive a kill, and delivers them when the"
+                                + " owner is back.",
                             List.of("P2", "P3", "P4"),
-                            70,
+                            75,
                             HandoffScenario::new));
 
     private ScenarioCatalog() {}

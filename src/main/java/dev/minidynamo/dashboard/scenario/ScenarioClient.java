@@ -134,14 +134,15 @@ final class ScenarioClient {
             ExplainResponse response = answer.as(ExplainResponse.class);
             String why = answer.ok() ? "" : why(coordinator, answer);
             if (response == null) {
-                return new Write(answer.status(), "", "", "", micros, why);
+                return new Write(answer.status(), "", 0, "", "", micros, why);
             }
             String version = Objects.requireNonNullElse(response.version(), "");
             String outcome = response.outcome() == null ? "" : response.outcome().word();
             String counts = response.acknowledged() + " of " + response.required();
-            return new Write(answer.status(), version, outcome, counts, micros, why);
+            long writtenAt = Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
+            return new Write(answer.status(), version, writtenAt, outcome, counts, micros, why);
         } catch (ClientException e) {
-            return new Write(0, "", "", "", 0, coordinator + " did not answer.");
+            return new Write(0, "", 0, "", "", 0, coordinator + " did not answer.");
         }
     }
 

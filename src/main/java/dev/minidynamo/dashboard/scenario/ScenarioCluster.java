@@ -5,6 +5,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.api.RequestOutcome;
 import dev.minidynamo.client.ConditionHeader;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.process.ProcessState;
@@ -33,9 +34,16 @@ interface ScenarioCluster {
      *
      * @param outcome the word of a {@link RequestOutcome}, or an empty text
      * @param why the node's own sentence about a failure, or an empty text
+     * @param writtenAtMillis the time in its version; 0 if it has none
      */
     record Write(
-            int status, String version, String outcome, String counts, long micros, String why) {
+            int status,
+            String version,
+            long writtenAtMillis,
+            String outcome,
+            String counts,
+            long micros,
+            String why) {
 
         /** Says what has become of this write of a key. */
         String describe(String key) {
@@ -66,6 +74,21 @@ interface ScenarioCluster {
 
     /** Returns the reports of the nodes that answer. */
     Map<String, NodeReport> reports();
+
+    /**
+     * Waits until the pages have the current state of the nodes. They go on showing it for a node
+     * that dies.
+     */
+    void updatePages();
+
+    /** Makes a node write a snapshot, and waits for it. */
+    void takeSnapshot(String node);
+
+    /**
+     * Returns what each node has loaded at its start. Nodes of the oldest releases do not report
+     * it.
+     */
+    Map<String, NodeStart> starts();
 
     boolean canAddNodes();
 

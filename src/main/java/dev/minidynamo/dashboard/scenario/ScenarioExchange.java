@@ -14,6 +14,7 @@ import java.util.List;
  * @param outcome such as "stored" or "503 rejected"; empty if there are values
  * @param why a sentence that explains the response, or an empty text
  * @param sideBySide whether it is a part of a comparison, which replaces the earlier requests
+ * @param writes in a comparison, the writes that competed for the key, oldest first
  */
 public record ScenarioExchange(
         Key key,
@@ -22,7 +23,16 @@ public record ScenarioExchange(
         List<String> values,
         String outcome,
         String why,
-        boolean sideBySide) {
+        boolean sideBySide,
+        List<CompetingWrite> writes) {
+
+    /**
+     * One of the writes of a key.
+     *
+     * @param time the time of day in its version; empty if the time decides nothing
+     * @param lost whether another write has replaced it
+     */
+    public record CompetingWrite(String value, String writer, String time, boolean lost) {}
 
     static ScenarioExchange of(String key, String request, ScenarioCluster.Write write) {
         if (write.acknowledged()) {
@@ -37,19 +47,27 @@ public record ScenarioExchange(
     static ScenarioExchange of(String key, String request, ScenarioCluster.Read read) {
         String outcome = read.values().isEmpty() ? "not found" : "";
         return new ScenarioExchange(
-                Key.utf8(key), request, true, read.values(), outcome, "", false);
+                Key.utf8(key), request, true, read.values(), outcome, "", false, List.of());
     }
 
     static ScenarioExchange success(String key, String request, String outcome) {
-        return new ScenarioExchange(Key.utf8(key), request, true, List.of(), outcome, "", false);
+        return new ScenarioExchange(
+                Key.utf8(key), request, true, List.of(), outcome, "", false, List.of());
     }
 
     static ScenarioExchange failure(String key, String request, String outcome, String why) {
-        return new ScenarioExchange(Key.utf8(key), request, false, List.of(), outcome, why, false);
+        return new ScenarioExchange(
+                Key.utf8(key), request, false, List.of(), outcome, why, false, List.of());
+    }
+
+    ScenarioExchange explained(String explanation) {
+        return new ScenarioExchange(
+                key, request, succeeded, values, outcome, explanation, sideBySide, writes);
     }
 
     /** Returns this exchange as one side of a comparison. */
-    ScenarioExchange compared(String explanation) {
-        return new ScenarioExchange(key, request, succeeded, values, outcome, explanation, true);
+    ScenarioExchange compared(String explanation, List<CompetingWrite> competing) {
+        return new ScenarioExchange(
+                key, request, succeeded, values, outcome, explanation, true, competing);
     }
 }

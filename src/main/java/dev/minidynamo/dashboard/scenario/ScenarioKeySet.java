@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -31,6 +32,8 @@ final class ScenarioKeySet {
 
     /** Ends the search on a ring in which hardly any key has the wanted owners. */
     private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
+
+    private static final String COPIES_APPEAR = "Each owner gets a copy. Green values are current.";
 
     /** Which of its two values a key gets. */
     enum Word {
@@ -89,8 +92,13 @@ final class ScenarioKeySet {
 
     /** Returns a step that writes keys with any owners. */
     ScenarioStep firstStep(int count, String coordinator) {
+        return firstStep(count, coordinator, COPIES_APPEAR);
+    }
+
+    ScenarioStep firstStep(int count, String coordinator, String watch) {
         return firstStep(
                 "Write " + count + " keys",
+                watch,
                 () -> IntStream.range(0, count).boxed().toList(),
                 coordinator);
     }
@@ -99,15 +107,16 @@ final class ScenarioKeySet {
     ScenarioStep firstStep(String owner, String coordinator) {
         return firstStep(
                 "Write " + OF_ONE_NODE + " keys that have a copy on " + owner,
-                () -> ownedBy(owner),
+                COPIES_APPEAR,
+                () -> ownedBy(owner, coordinator),
                 coordinator);
     }
 
     private ScenarioStep firstStep(
-            String title, Supplier<List<Integer>> choice, String coordinator) {
+            String title, String watch, Supplier<List<Integer>> choice, String coordinator) {
         return new ScenarioStep(
                 title,
-                "Each owner gets a copy. Green values are current.",
+                watch,
                 () -> {
                     operations.awaitNodesHaveTheirKeys();
                     choice.get().forEach(number -> numbers.put(key(number), number));
@@ -124,21 +133,32 @@ final class ScenarioKeySet {
         return numbers.keySet();
     }
 
-    private List<Integer> ownedBy(String owner) {
+    /**
+     * Prefers keys that the coordinator owns too. Otherwise it could be their fallback, and have
+     * two roles.
+     */
+    private List<Integer> ownedBy(String owner, String coordinator) {
+        return ownedBy(List.of(new NodeId(owner), new NodeId(coordinator)))
+                .or(() -> ownedBy(List.of(new NodeId(owner))))
+                .orElseThrow(() ->
+                        new ScenarioFailedException(
+                                owner + " is a replica of too few keys for this scenario."));
+    }
+
+    private Optional<List<Integer>> ownedBy(List<NodeId> wanted) {
         Map<List<NodeId>, List<Integer>> byFallback = new HashMap<>();
         for (int number = 0; number < MAX_CANDIDATES; number++) {
             PreferenceList preferenceList = preferenceList(cluster, key(number));
-            if (preferenceList.isOwner(new NodeId(owner))) {
+            if (preferenceList.owners().containsAll(wanted)) {
                 List<NodeId> fallback = preferenceList.fallbacks().stream().limit(1).toList();
                 List<Integer> owned = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
                 owned.add(number);
                 if (owned.size() == OF_ONE_NODE) {
-                    return owned;
+                    return Optional.of(owned);
                 }
             }
         }
-        throw new ScenarioFailedException(
-                owner + " is a replica of too few keys for this scenario.");
+        return Optional.empty();
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */

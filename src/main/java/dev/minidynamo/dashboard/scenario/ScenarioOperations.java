@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.process.ControlException;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What a script does in one run: it names its keys, checks the cluster, and tells the page. */
@@ -32,6 +34,8 @@ final class ScenarioOperations {
         void show(List<String> keys);
 
         void show(ScenarioExchange exchange);
+
+        void changeDisplay(UnaryOperator<ScenarioDisplay> change);
     }
 
     private final ScenarioCluster cluster;
@@ -78,17 +82,30 @@ final class ScenarioOperations {
         log.show(exchange);
     }
 
+    void focusOn(ScenarioDisplay.Focus focus) {
+        log.changeDisplay(display -> display.withFocus(focus));
+    }
+
+    /** Cuts a node off, and lets the headline give the purpose instead of announcing a split. */
+    void cutOff(String node, String purpose) {
+        log.changeDisplay(display -> display.withCut(new ExplainedCut(node, purpose)));
+        cluster.cutOff(node);
+    }
+
+    /** Lets the replay of the run open at the last fault so far, and not at a later one. */
+    void openReplayAtLastFault() {
+        log.changeDisplay(display -> display.withFaultBefore(System.currentTimeMillis()));
+    }
+
     /** Shows a write with the default quorum beside the copies. */
     void showPut(String coordinator, String key, String value, Write write) {
         show(ScenarioExchange.of(key, describePut(coordinator, key, value), write));
     }
 
-    /** Writes with a quorum of its own, and shows the write. Its line names an unusual quorum. */
-    Write putAndShow(String coordinator, String key, String value, int w) {
-        Write write = cluster.write(coordinator, key, value, "", w);
+    /** Describes a write with a quorum of its own. Its line names an unusual quorum. */
+    ScenarioExchange exchangeOf(String coordinator, String key, String value, int w, Write write) {
         String quorum = w == cluster.config().w() ? "" : " with W=" + w;
-        show(ScenarioExchange.of(key, describePut(coordinator, key, value) + quorum, write));
-        return write;
+        return ScenarioExchange.of(key, describePut(coordinator, key, value) + quorum, write);
     }
 
     private String describePut(String coordinator, String key, String value) {
@@ -154,6 +171,7 @@ final class ScenarioOperations {
     }
 
     void kill(String... nodes) {
+        cluster.updatePages();
         actInParallel(Action.KILL, nodes);
         evidence(
                 DisplayFormat.list(List.of(nodes))

@@ -33,7 +33,8 @@ public record ScenarioRun(
         @JsonIgnore List<String> notBegun,
         @JsonIgnore String ending,
         @JsonIgnore List<Key> keys,
-        @JsonIgnore List<ScenarioExchange> exchanges)
+        @JsonIgnore List<ScenarioExchange> exchanges,
+        @JsonIgnore ScenarioDisplay display)
         implements ScenarioReport {
 
     /** The released states of a run and of a step. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Phase;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.Role;
 import dev.minidynamo.dashboard.scenario.ScenarioRun.State;
@@ -19,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs a scenario once, on a thread of its own. Other threads see the run only as {@link #snapshot
@@ -69,6 +71,7 @@ final class ScenarioRunner implements ScenarioOperations.Log {
     private final List<String> notBegun = new ArrayList<>();
     private final List<ScenarioExchange> exchanges = new ArrayList<>();
     private List<Key> shownKeys = List.of();
+    private ScenarioDisplay display = ScenarioDisplay.USUAL;
     private Phase phase = Phase.STEPPING;
     private String ending = "";
     private long tookMillis;
@@ -102,7 +105,8 @@ final class ScenarioRunner implements ScenarioOperations.Log {
                 List.copyOf(notBegun),
                 ending,
                 shownKeys,
-                List.copyOf(exchanges));
+                List.copyOf(exchanges),
+                display);
     }
 
     /** Changes the run in one piece, and then tells the pages. */
@@ -217,9 +221,15 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         }
     }
 
+    @Override
+    public void changeDisplay(UnaryOperator<ScenarioDisplay> change) {
+        publish(() -> display = change.apply(display));
+    }
+
     // ---- the thread of the run
 
     private void execute() {
+        List<String> members = cluster.nodes();
         Ending ofScript = runToEnd();
         endStep(ofScript.state);
         boolean passed = ofScript.state == State.PASSED;
@@ -230,7 +240,7 @@ final class ScenarioRunner implements ScenarioOperations.Log {
             phase = passed ? Phase.HEALING : Phase.STOPPING;
             ending = ofScript.verdict;
         });
-        String failure = cleanUp();
+        String failure = cleanUp(members);
         publish(() -> {
             tookMillis = System.currentTimeMillis() - startedMillis;
             ending += failure;
@@ -363,14 +373,14 @@ final class ScenarioRunner implements ScenarioOperations.Log {
      * Heals the cluster. If the user has taken control, only ends the temporary settings. Returns
      * an addition to the verdict if that fails, and otherwise an empty text.
      */
-    private String cleanUp() {
+    private String cleanUp(List<String> members) {
         beginCleanUp();
         String failure = "";
         if (heals()) {
             ScenarioStep healing =
                     new ScenarioStep(
                             LAST_HEALING_TITLE,
-                            "The cluster returns to the nodes that it had, and all faults end.",
+                            describeHealing(members),
                             () -> cluster.heal(this::evidence));
             failure =
                     attempt(() -> {
@@ -388,6 +398,16 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         }
         endStep(failure.isEmpty() ? State.PASSED : State.FAILED);
         return failure;
+    }
+
+    private String describeHealing(List<String> members) {
+        List<String> added =
+                cluster.nodes().stream().filter(node -> !members.contains(node)).toList();
+        return added.isEmpty()
+                ? "All faults end."
+                : DisplayFormat.list(added)
+                        + " leaves again. The other nodes take over its keys, and catch up on them"
+                        + " by anti-entropy.";
     }
 
     private void endSettings() throws InterruptedException {

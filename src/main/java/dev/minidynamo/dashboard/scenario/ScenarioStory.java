@@ -29,7 +29,8 @@ public record ScenarioStory(
         long startedMillis,
         long tookMillis,
         List<Key> keys,
-        List<ScenarioExchange> exchanges) {
+        List<ScenarioExchange> exchanges,
+        ScenarioDisplay display) {
 
     /**
      * One step.
@@ -101,7 +102,9 @@ public record ScenarioStory(
                 run.startedMillis(),
                 run.tookMillis(),
                 run.keys(),
-                run.exchanges());
+                run.exchanges(),
+                // After the script, no step explains a cut any longer.
+                inScript ? run.display() : run.display().withCut(null));
     }
 
     /** Keeps a line from breaking between a number and its unit. */

@@ -2,8 +2,13 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
+import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
+import dev.minidynamo.dashboard.scenario.ScenarioExchange.CompetingWrite;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -12,12 +17,17 @@ import java.util.function.Predicate;
  */
 final class ShoppingCartScenario implements Scenario.Script {
 
+    private record Item(String value, String writer, String time) {}
+
     private final ScenarioOperations operations;
     private final ScenarioCluster cluster;
     private final String alone;
     private final List<String> others;
     private final String cart;
     private final String ordinary;
+
+    /** The writes of each key, oldest first. */
+    private final Map<String, List<Item>> items = new HashMap<>();
 
     ShoppingCartScenario(ScenarioOperations operations) {
         this.operations = operations;
@@ -56,24 +66,39 @@ final class ShoppingCartScenario implements Scenario.Script {
                         () -> add(second, "bread")),
                 new ScenarioStep(
                         "Heal the network",
-                        "The cart gets both values. The ordinary key keeps only the last write, so"
-                                + " its milk is lost.",
+                        operations.withoutPrefix(
+                                "The cart gets both values. In %s, the write with the later time wins, so its milk is lost."
+                                        .formatted(ordinary)),
                         this::heal),
                 new ScenarioStep(
                         "Read the cart, and write the merged value",
                         "One value replaces the two values of the cart.",
-                        this::merge));
+                        this::merge),
+                new ScenarioStep(
+                        "Compare the two keys",
+                        "Both keys got the same two writes. Only the ordinary key has lost one,"
+                                + " because its last write wins.",
+                        this::compare));
     }
 
     private void split() {
-        operations.show(List.of(cart, ordinary));
+        operations.focusOn(Focus.ALL_KEYS);
+        operations.show(List.of(ordinary, cart));
         cluster.cutOff(alone);
         operations.evidence(alone + " and the others cannot exchange messages");
     }
 
     private void add(String coordinator, String item) {
         for (String key : List.of(ordinary, cart)) {
-            operations.checkStored(key, operations.putAndShow(coordinator, key, item, 1));
+            Write write = cluster.write(coordinator, key, item, "", 1);
+
+            ScenarioExchange put = operations.exchangeOf(coordinator, key, item, 1, write);
+            boolean timeDecides = key.equals(ordinary) && write.acknowledged();
+            String time = timeDecides ? DisplayFormat.exactClock(write.writtenAtMillis()) : "";
+            operations.show(timeDecides ? put.explained("written at " + time) : put);
+            operations.checkStored(key, write);
+            items.computeIfAbsent(key, _ -> new ArrayList<>())
+                    .add(new Item(item, coordinator, time));
         }
         operations.evidence("both writes succeeded, with w=1");
     }
@@ -82,18 +107,41 @@ final class ShoppingCartScenario implements Scenario.Script {
         cluster.clearLinkFaults();
         await(cart, List.of("bread", "milk"));
         await(ordinary, List.of("bread"));
-        operations.readAndShow(alone, ordinary);
-        operations.readAndShow(alone, cart);
+
         operations.evidence("the cart has bread and milk, the ordinary key only bread");
     }
 
     private void merge() throws InterruptedException {
-        ScenarioCluster.Read both = cluster.read(alone, cart);
+        ScenarioCluster.Read both = operations.readAndShow(alone, cart);
         Write merged = cluster.write(alone, cart, "bread, milk", both.context(), 0);
         operations.showPut(alone, cart, "bread, milk", merged);
         operations.checkStored(cart, merged);
         await(cart, List.of("bread, milk"));
         operations.evidence("every node answers with the one value “bread, milk”");
+    }
+
+    private void compare() {
+        showKey(ordinary, "Last write wins: the later time decides.");
+        showKey(cart, "A cart keeps both, and the client merges them.");
+        operations.evidence(
+                "the ordinary key has kept the later of its two writes, and the cart both");
+    }
+
+    private void showKey(String key, String explanation) {
+        ScenarioCluster.Read read = cluster.read(alone, key);
+        List<CompetingWrite> writes =
+                items.getOrDefault(key, List.of()).stream()
+                        .map(item ->
+                                new CompetingWrite(
+                                        item.value,
+                                        item.writer,
+                                        item.time,
+                                        key.equals(ordinary)
+                                                && !read.values().contains(item.value)))
+                        .toList();
+        operations.show(
+                ScenarioExchange.of(key, "Get " + operations.withoutPrefix(key), read)
+                        .compared(explanation, writes));
     }
 
     private void await(String key, List<String> values) throws InterruptedException {

@@ -21,11 +21,12 @@ public record Replay(String format, long startMillis, List<Scene> scenes, Record
      *
      * @param key the index of the key that the step is about, or -1
      * @param request whether a client's request begins the step
-     * @param latestFault whether the last fault of the replay begins the step
+     * @param latestFault whether the fault at which the replay opens begins the step; usually this
+     *     is the last one
      */
     public record Scene(int key, boolean request, boolean latestFault) {}
 
-    /** Returns the number of the step with the last fault, or 0 if there is none. */
+    /** Returns the number of the step with the opening fault, or 0 if there is none. */
     public int latestFaultStep() {
         return last(step -> scenes.get(step).latestFault());
     }

@@ -62,8 +62,15 @@ public final class ReplayBuilder {
      *
      * @param key the key, or null for those that {@link ReplayKeySelector} chooses
      * @param requestMicros the last request by this time has its own step, even if its key is busy
+     * @param faultMicros the replay opens at the last fault by this time, and shows the keys that
+     *     this fault has affected
      */
-    public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
+    public record Choice(
+            @Nullable Key key,
+            long fromMicros,
+            long toMicros,
+            long requestMicros,
+            long faultMicros) {}
 
     private ReplayBuilder(MergedReplayNotes history, List<Key> keys, Membership defaultRing) {
         this.history = history;
@@ -255,7 +262,7 @@ public final class ReplayBuilder {
                 ReplayExcerpt.of(
                         chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
         timedChanges.addFirst(new TimedChange(excerpt.fromMicros(), builder::showMessages));
-        LatestFault fault = LatestFault.of(chapters, toMicros);
+        LatestFault fault = LatestFault.of(chapters, choice.faultMicros());
         excerpt.all()
                 .forEach(chapter -> {
                     boolean opens = fault != null && chapter.micros() == fault.micros();

@@ -73,7 +73,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
         List<ReplayChapter> chapters =
                 ReplayEventExtractor.of(
                         all, ProcessEventTimeAligner.corrected(all), new NodeCopyHistory(all));
-        LatestFault fault = LatestFault.of(chapters, choice.toMicros());
+        LatestFault fault = LatestFault.of(chapters, choice.faultMicros());
         return fault == null
                 ? List.of()
                 : fault.affectedKeys(chapters, choice.fromMicros(), choice.toMicros());

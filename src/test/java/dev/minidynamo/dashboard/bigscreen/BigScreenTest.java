@@ -2,20 +2,28 @@ package dev.minidynamo.dashboard.bigscreen;
 
 import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
 import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.bigscreen.BigScreen.NodeCard;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
+import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
+import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
+import dev.minidynamo.dashboard.scenario.ScenarioStory;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 class BigScreenTest {
@@ -74,7 +82,7 @@ class BigScreenTest {
         copies.hint("lunch", "fish", 5_000, "n1", "n2")
                 .hint("lunch", "fish", 5_000, "n1", "n3")
                 .hint("lunch", "soup", 9_000, "n1", "n4");
-        assertThat(screen(healthy(4)).sides().getFirst().getFirst().hints())
+        assertThat(screen(healthy(4)).sides().getFirst().getFirst().copies().getFirst().hints())
                 .extracting(HintTag::target)
                 .containsExactly("n2 and n3", "n4");
     }
@@ -91,5 +99,82 @@ class BigScreenTest {
                 .isEqualTo("n2 has missed a write of traffic/herb. n1 keeps it as a hint.");
         assertThat(screen.consoleKey()).isNull();
         assertThat(screen(healthy(3)).consoleKey().text()).isEqualTo("lunch");
+    }
+
+    private static NodeCard card(BigScreen screen, String node) {
+        return screen.sides().stream()
+                .flatMap(List::stream)
+                .filter(card -> card.node().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static BigScreen besideScenario(
+            ClusterSnapshot cluster, Focus focus, ExplainedCut cut) {
+        List<Key> keys = List.of(Key.utf8("lunch"), Key.utf8("tea"));
+        ScenarioDisplay display = new ScenarioDisplay(focus, cut, null);
+        return BigScreen.of(
+                cluster,
+                new ScenarioStory("running", true, List.of(), "", 0, 0, keys, List.of(), display));
+    }
+
+    @Test
+    void aNodeThatStandsInIsCalledAFallback() {
+        copies.copy("lunch", "fish", 5_000, "n1", "n4");
+        assertThat(card(screen(healthy(4)), "n3").copies().getFirst().note())
+                .isEqualTo("not an owner");
+
+        copies.hint("lunch", "fish", 5_000, "n3", "n2");
+        assertThat(card(screen(healthy(4)), "n3").copies().getFirst().note()).isEqualTo("fallback");
+    }
+
+    @Test
+    void anExplainedCutMovesNoCardAndHidesNoOtherSplit() {
+        ExplainedCut explained = new ExplainedCut("n2", "to keep anti-entropy out");
+        BigScreen alone =
+                besideScenario(
+                        cut(healthy(4), "n1-n2", "n2-n3", "n2-n4"), Focus.LAST_KEY, explained);
+
+        assertThat(alone.clusterHeadline())
+                .startsWith("The links to n2 are cut to keep anti-entropy out");
+        assertThat(alone.split()).isFalse();
+        assertThat(alone.sides().getFirst()).extracting(NodeCard::node).containsExactly("n1", "n2");
+        for (String links : List.of("n1-n2 n2-n3 n2-n4 n1-n3", "n1-n2 n1-n3 n1-n4")) {
+            BigScreen other =
+                    besideScenario(cut(healthy(4), links.split(" ")), Focus.LAST_KEY, explained);
+            assertThat(other.clusterHeadline()).startsWith("The network is split");
+            assertThat(other.split()).isTrue();
+        }
+    }
+
+    @Test
+    void aScenarioCanShowTwoKeysOnEachCard() {
+        copies.copy("lunch", "soup", 9_000, "n1")
+                .copy("lunch", "fish", 5_000, "n2", "n3")
+                .copy("tea", "mint", 5_000, "n2", "n3");
+
+        assertThat(card(besideScenario(copies.in(healthy(3)), Focus.ALL_KEYS, null), "n1").copies())
+                .map(copy -> copy.label() + " " + copy.note())
+                .containsExactly("lunch old", "tea missing");
+    }
+
+    @Test
+    void aScenarioShowsAStartFromItsStepOnHoweverLongTheSpeakerTakes() {
+        ClusterSnapshot cluster =
+                copies.started("n1", 300L, 106)
+                        .in(
+                                told(
+                                        healthy(3),
+                                        "n1",
+                                        Map.of(
+                                                "startedMillis",
+                                                NOW - 300_000,
+                                                "clock",
+                                                Map.of("wallMillis", NOW))));
+
+        assertThat(card(besideScenario(cluster, Focus.STARTS, null), "n1").loaded())
+                .isEqualTo("loaded a snapshot and replayed 106 records of its log");
+        assertThat(card(besideScenario(cluster, Focus.LOGS, null), "n1").loaded()).isEmpty();
+        assertThat(card(besideScenario(cluster, Focus.LAST_KEY, null), "n1").loaded()).isEmpty();
     }
 }

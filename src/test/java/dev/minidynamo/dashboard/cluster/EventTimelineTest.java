@@ -211,4 +211,39 @@ class EventTimelineTest {
         timeline.add(NOW, "all", "process", "heal all", "faults are being healed");
         assertThat(timeline.newestFirst()).map(EventTimeline.Event::times).containsExactly(2);
     }
+
+    private static ClusterSnapshot withN2StartedAt(long millis) {
+        return told(
+                healthy(3),
+                "n2",
+                Map.of("startedMillis", millis, "clock", Map.of("wallMillis", NOW)));
+    }
+
+    @Test
+    void eachProcessSaysOnceWhatItHasLoadedUnlessItHasRunForLong() {
+        SampleCopies copies = new SampleCopies().started("n2", null, 7);
+        timeline.addEventsOf(copies.in(withN2StartedAt(NOW - 600_000)));
+        timeline.addEventsOf(snapshot(UP, DOWN, UP));
+        copies.started("n2", null, 1_204);
+        timeline.addEventsOf(copies.in(withN2StartedAt(NOW - 9_000)));
+        timeline.addEventsOf(copies.in(withN2StartedAt(NOW - 9_000)));
+        timeline.addEventsOf(copies.started("n2", 30L, 1).in(withN2StartedAt(NOW - 1_000)));
+
+        assertThat(texts())
+                .containsExactly(
+                        "all 3 nodes are up",
+                        "n2 is down",
+                        "n2 replayed 1,204 records of its log",
+                        "n2 is back after 1 s",
+                        "n2 loaded a snapshot and replayed 1 record of its log");
+    }
+
+    @Test
+    void theStartOfAClusterWithDataSaysWhatTheNodesHaveLoaded() {
+        timeline.addEventsOf(
+                new SampleCopies().started("n2", null, 7).in(withN2StartedAt(NOW - 1_000)));
+
+        assertThat(texts())
+                .containsExactly("n2 replayed 7 records of its log", "all 3 nodes are up");
+    }
 }

@@ -16,6 +16,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
+import dev.minidynamo.store.storage.wal.RecoveryResult;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class SampleCopies {
 
     private final Map<String, Map<Key, KeyState>> nodes = new LinkedHashMap<>();
     private final Set<Key> keys = new LinkedHashSet<>();
+    private final Map<String, StoreStatus.Start> starts = new LinkedHashMap<>();
     private long changes;
 
     /** Gives nodes a copy that a client wrote some time ago; a null value is a delete. */
@@ -66,6 +68,15 @@ public final class SampleCopies {
         List<Hint> hints = new ArrayList<>(state.hints());
         hints.add(new Hint(new NodeId(target), cell(value, ageMillis), null));
         put(keeper, new KeyState(state.key(), state.copy(), state.change(), hints));
+        return this;
+    }
+
+    /**
+     * Lets a node report that it has replayed records, after a snapshot unless its keys are null.
+     */
+    public SampleCopies started(String node, Long snapshotKeys, long records) {
+        RecoveryResult recovery = new RecoveryResult(records, 0, List.of(), List.of(), List.of());
+        starts.put(node, new StoreStatus.Start(9, snapshotKeys, recovery, List.of()));
         return this;
     }
 
@@ -100,7 +111,13 @@ public final class SampleCopies {
                 .forEach(node -> {
                     List<KeyState> states = List.copyOf(of(node.id()).values());
                     LocalCopiesReport report =
-                            new LocalCopiesReport(1, states, true, 0, EMPTY_LOG, FIRST_START);
+                            new LocalCopiesReport(
+                                    node.report().startedMillis(),
+                                    states,
+                                    true,
+                                    0,
+                                    EMPTY_LOG,
+                                    starts.getOrDefault(node.id(), FIRST_START));
                     reports.put(node.view().id(), LatestNodeCopiesReport.NONE.after(report, NOW));
                 });
         ClusterCopies all = new ClusterCopies(reports, List.of());

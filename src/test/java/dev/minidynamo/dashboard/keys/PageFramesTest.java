@@ -128,7 +128,7 @@ class PageFramesTest {
 
         assertThat(events)
                 .matches(
-                        "is down; missed writes: .* kept %1$s hints for it; (is starting; )?is back after 1\\d s, and is catching up; has caught up in \\d+ s: it got %1$s hints.*, and has %1$s keys"
+                        "is down; missed writes: .* kept %1$s hints for it; (is starting; )?(.*replayed .* of its log; )?is back after 1\\d s, and is catching up; has caught up in \\d+ s: it got %1$s hints.*"
                                 .formatted(DisplayFormat.number(keysOn(N2))));
         assertThat(cellsOf("n2")).contains(keysOn(N2) + " missed");
         assertThat(cellsOf("n1")).contains("under way");

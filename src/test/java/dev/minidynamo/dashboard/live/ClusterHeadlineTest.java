@@ -21,6 +21,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class ClusterHeadlineTest {
     /** n2 has started 20 seconds ago, and is up since 12 seconds, like n3. */
     @ParameterizedTest
     @CsvSource({
-        "60, 60, n2 is back: it loaded a snapshot and replayed 0 records",
+        "60, 60, n2 is back: it loaded a snapshot and replayed 0 records of its log",
         "60, 21, n2 is back",
         "3, 60, All 3 nodes are up",
         "60, 3, All 3 nodes are up"
@@ -143,5 +144,37 @@ class ClusterHeadlineTest {
                                         copies,
                                         linkFault)))
                 .startsWith(start);
+    }
+
+    /** n2 has started 5 seconds ago. All nodes are up since {@code upSeconds}. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "12 | n2 is back: it replayed 7 records of its log.",
+                "2 | All 3 nodes are up, and reads and writes succeed."
+            })
+    void aRestartWithoutHintsIsNewsUnlessAllNodesHaveStarted(int upSeconds, String expected) {
+        String ring = Long.toHexString(healthy(3).ring().fingerprint());
+        ClusterSnapshot all =
+                told(
+                        healthy(3),
+                        "n2",
+                        Map.of(
+                                "ringFingerprint",
+                                ring,
+                                "startedMillis",
+                                NOW - 5_000,
+                                "clock",
+                                Map.of("wallMillis", NOW)));
+        for (NodeSnapshot node : all.nodes()) {
+            all =
+                    with(
+                            all,
+                            new NodeSnapshot(
+                                    node.view(), UP, NOW - 1000L * upSeconds, node.lastReport()));
+        }
+
+        assertThat(headline(new SampleCopies().started("n2", null, 7).in(all))).isEqualTo(expected);
     }
 }

@@ -54,16 +54,10 @@ class LogUsageChartTest {
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
         assertThat(small.figures())
                 .map(Measure::toString)
-                .containsExactly(
-                        "80 records",
-                        "5.0 KiB on disk",
-                        "40 replaced",
-                        "40 since snapshot",
-                        "12 replayed in 9 ms",
-                        "5 from snapshot");
+                .containsExactly("80 records", "5.0 KiB on disk", "40 since snapshot");
         assertThat(large.figures())
                 .map(Measure::toString)
-                .startsWith("80,000,000 records", "5.0 GiB on disk", "40,000,000 replaced");
+                .startsWith("80,000,000 records", "5.0 GiB on disk");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.scenario;
 import dev.minidynamo.api.KeyReplicasReport;
 import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.client.ConditionHeader;
+import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.process.NodeProcessControl;
 import dev.minidynamo.process.NodeProcessControl.Action;
@@ -46,7 +47,8 @@ final class ModelCluster implements ScenarioCluster {
         KEEPS_ONE,
         IGNORES_CONDITIONS,
         REFUSES_CONDITIONS,
-        PULLS_ALL_THE_SAME
+        PULLS_ALL_THE_SAME,
+        IGNORES_SNAPSHOT
     }
 
     private record Cell(String value, long version, boolean deleted) {}
@@ -76,6 +78,10 @@ final class ModelCluster implements ScenarioCluster {
     private boolean delivery = true;
     private long version;
     private long rounds;
+
+    /** The number of keys in the snapshot of each node that has one. */
+    private final Map<String, Integer> snapshots = new TreeMap<>();
+
     private int healed;
 
     /** Whether the dashboard runs the nodes itself. */
@@ -145,7 +151,7 @@ final class ModelCluster implements ScenarioCluster {
     public synchronized Write writeStrictly(
             String through, String key, String value, @Nullable ConditionHeader condition) {
         if (condition != null && bug == Bug.REFUSES_CONDITIONS) {
-            return new Write(503, "", "rejected", "", 1000, through + " says: n3 is too old.");
+            return new Write(503, "", 0, "rejected", "", 1000, through + " says: n3 is too old.");
         }
         Cell held = stores.get(through).get(key);
         String expected = held == null ? "*" : "\"v" + held.version() + "\"";
@@ -153,7 +159,7 @@ final class ModelCluster implements ScenarioCluster {
                         || condition.value().equals(expected)
                         || bug == Bug.IGNORES_CONDITIONS
                 ? store(through, key, value)
-                : new Write(412, "", "condition failed", "", 1000, "");
+                : new Write(412, "", 0, "condition failed", "", 1000, "");
     }
 
     @Override
@@ -274,6 +280,29 @@ final class ModelCluster implements ScenarioCluster {
     }
 
     @Override
+    public void updatePages() {}
+
+    @Override
+    public synchronized void takeSnapshot(String node) {
+        if (bug != Bug.IGNORES_SNAPSHOT) {
+            snapshots.put(node, stores.get(node).size());
+        }
+    }
+
+    @Override
+    public synchronized Map<String, NodeStart> starts() {
+        Map<String, NodeStart> starts = new TreeMap<>();
+        stores.forEach((node, held) ->
+                starts.put(
+                        node,
+                        new NodeStart(
+                                snapshots.containsKey(node),
+                                held.size() - snapshots.getOrDefault(node, 0),
+                                1)));
+        return starts;
+    }
+
+    @Override
     public void resendSettings() {}
 
     @Override
@@ -348,11 +377,11 @@ final class ModelCluster implements ScenarioCluster {
     private synchronized Write store(String through, String key, @Nullable String value) {
         long up = nodes().stream().filter(this::reachable).count();
         if (!reachable(through)) {
-            return new Write(0, "", "", "", 1000, through + " did not answer.");
+            return new Write(0, "", 0, "", "", 1000, through + " did not answer.");
         }
         if (up < 2 && bug != Bug.WRITES_WITHOUT_QUORUM) {
             return new Write(
-                    503, "", "rejected", up + " of 2", 1000, through + " says: too few nodes.");
+                    503, "", 0, "rejected", up + " of 2", 1000, through + " says: too few nodes.");
         }
         Cell cell = new Cell(value == null ? "" : value, ++version, value == null);
         for (String node : nodes()) {
@@ -362,7 +391,7 @@ final class ModelCluster implements ScenarioCluster {
             }
         }
         long micros = bug == Bug.WAITS_FOR_PAUSED && !paused.isEmpty() ? 500_000 : 1000;
-        return new Write(200, "v" + version, "written", up + " of 2", micros, "");
+        return new Write(200, "v" + version, version, "written", up + " of 2", micros, "");
     }
 
     private @Nullable String newest(String key) {

@@ -10,8 +10,10 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.HasAttributeOptions;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsEnabledOptions;
 import com.microsoft.playwright.options.BoundingBox;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.OwnCluster;
 import dev.minidynamo.system.support.ReplayReader;
@@ -31,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +59,7 @@ class DashboardScenariosIT extends DashboardFixture {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure", "shopping-cart"})
+    @ValueSource(strings = {"tombstone", "quorum-loss", "gray-failure"})
     void aScenarioPassesFromTheCommandLine(String name) throws IOException {
         runByCommand(name);
     }
@@ -139,7 +142,7 @@ class DashboardScenariosIT extends DashboardFixture {
         page.locator(".wait input").check();
         page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
         seen(next).isFocused();
-        seen(steps).hasCount(6);
+        seen(steps).hasCount(7);
         seen(page.locator(".ring-panel")).isHidden();
         seen(page.locator("#stores .disks")).isHidden();
         page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
@@ -148,13 +151,18 @@ class DashboardScenariosIT extends DashboardFixture {
         assertThat(message.x).as("it hides no step").isGreaterThan(story.x + story.width);
         assertThat(violations(page)).isEmpty();
         page.keyboard().press("n");
-        for (int step = 0; step < 6; step++) {
+        for (int step = 0; step < 7; step++) {
             seen(steps.nth(step)).hasAttribute("data-state", "passed", STEP_TIMEOUT);
             seen(next).isEnabled();
             seen(steps.nth(step).locator(".watch")).isVisible();
             if (steps.nth(step).innerText().contains("Write a new value")) {
                 seen(page.locator("#copies [data-node=n2][data-state=old]")).hasCount(5);
                 seen(page.locator("#copies .tag[data-target=n2]").nth(4)).isVisible();
+                seen(page.locator("#copies [data-place='0'] .note").first()).hasText("fallback");
+            }
+            if (steps.nth(step).innerText().contains("Cut n2 off")) {
+                seen(page.locator("#headline"))
+                        .containsText("links to n2 are cut to keep anti-entropy out");
             }
             assertFits(page);
             page.keyboard().press("n");
@@ -176,6 +184,9 @@ class DashboardScenariosIT extends DashboardFixture {
             String text = new String(saved.readAllBytes(), StandardCharsets.UTF_8);
             passed("handoff", JSON.readTree(text));
         }
+        seen(page.locator("#events")).not().containsText("n4 is down");
+        report.getByText("What happened?").click();
+        seen(page.locator("#sentence")).containsText("n2 is killed");
     }
 
     @Test
@@ -217,6 +228,87 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(page.locator("[data-side-by-side] .copy")).hasText(new String[] {"Bob", "Ann"});
         page.locator("button:text-is('Finish')").click();
         seen(page.locator("#scenario-step")).containsText("Passed: Without a condition");
+    }
+
+    private static BigScreenPage present(String scenario) {
+        post("/control/scenarios/" + scenario + "?wait=true&pause=5");
+        return BigScreenPage.open(chromium, cluster, 1024, 768);
+    }
+
+    /** Runs the next step, and waits for its end. */
+    private static void advance(BigScreenPage screen, String title) {
+        screen.find("#next-step").click();
+        seen(screen.find("#scenario-step .title")).containsText(title);
+        seen(screen.find("#next-step")).isEnabled(new IsEnabledOptions().setTimeout(120_000));
+    }
+
+    @Test
+    void theBigScreenShowsWhichWriteHasWonAndNoControlThatWouldEndTheScenario() {
+        BigScreenPage screen = present("shopping-cart");
+        seen(screen.find("button:visible")).hasText(new String[] {"Next step", "Abort"});
+        screen.page().keyboard().press("h");
+        seen(screen.find("#control-question")).containsText("This ends the scenario");
+        screen.find("#control-question [value=no]").click();
+
+        List.of("Cut n1 off", "Write milk", "Write bread").forEach(step -> advance(screen, step));
+        screen.shows(screen.node("n1"), "plain milk old cart/ann milk incomplete");
+        advance(screen, "Heal the network");
+        screen.shows(screen.node("n1"), "plain bread cart/ann milk bread");
+        screen.shows(screen.find(".exchange").first(), "milk” into plain");
+        screen.isWhole();
+        advance(screen, "Read the cart");
+        advance(screen, "Compare the two keys");
+
+        String key =
+                cluster.json("n1", "/kv?prefix=scenario:").findValuesAsString("key").stream()
+                        .filter(name -> name.endsWith(":plain"))
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow();
+        long won =
+                cluster.json("n1", "/kv/" + key + "?explain=true").get("writtenAtMillis").asLong();
+        Locator writes = screen.find(".competing").first().locator("li");
+        screen.shows(writes.first(), "milk lost by n1 at ");
+        screen.shows(writes.last(), "bread kept by n2 at " + DisplayFormat.exactClock(won));
+        screen.isLegible();
+        assertThat(violations(screen.page())).isEmpty();
+
+        screen.find("#next-step").click();
+        seen(screen.find("#scenario-step")).hasAttribute("data-state", "passed", STEP_TIMEOUT);
+        seen(screen.page().getByLabel("Kill n2")).isVisible();
+    }
+
+    @Test
+    @OwnCluster
+    void theBigScreenShowsWhatEachNodeHasReplayedAndWhatASnapshotSaves() {
+        BigScreenPage screen = present("durability");
+        advance(screen, "Write 300 keys");
+        screen.shows(screen.node("n1"), "300 records in its log");
+        advance(screen, "Take a snapshot on n1");
+        screen.shows(screen.node("n1"), "300 keys snapshot 0 records after its snapshot");
+        advance(screen, "Kill all nodes");
+        screen.shows(screen.node("n2").locator(".records"), "at least");
+        advance(screen, "Start all nodes");
+
+        List<Long> replayed =
+                cluster.ids().stream()
+                        .map(node ->
+                                cluster.json(node, "/debug/persist")
+                                        .at("/start/recovery/records")
+                                        .asLong())
+                        .toList();
+        assertThat(replayed.get(0)).isLessThan(replayed.get(1) - 200);
+        screen.shows(
+                screen.node("n1"),
+                "loaded a snapshot and replayed " + replayed.get(0) + " records of its log");
+        seen(screen.node("n2").locator(".records"))
+                .hasText("replayed " + replayed.get(1) + " records of its log");
+        screen.isLegible();
+        assertThat(violations(screen.page())).isEmpty();
+
+        advance(screen, "Read every acknowledged write");
+        screen.find("#next-step").click();
+        seen(screen.find("#scenario-step"))
+                .containsText("n1 had to replay only " + replayed.get(0) + " records");
     }
 
     @Test

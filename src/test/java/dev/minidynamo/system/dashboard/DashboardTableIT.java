@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -95,7 +96,10 @@ class DashboardTableIT extends DashboardFixture {
         page.labelled("Restart n2").click();
 
         onFirstScreen(copy, "fish by a");
-        onFirstScreen(disk.locator(".notable").first(), "1 replayed in ");
+        onFirstScreen(
+                disk.locator(".loaded"), "loaded a snapshot and replayed 1 record of its log");
+        seen(page.find("#events"))
+                .containsText("loaded a snapshot and replayed 1 record of its log");
         onFirstScreen(page.find(".hints [data-node=n2]"), "0 kept 1 received");
         seen(page.cell("lunch", "n1")).hasText("fish");
         assertThat(debug("n2", "persist").at("/start/recovery/records").asInt()).isOne();
@@ -254,15 +258,18 @@ class DashboardTableIT extends DashboardFixture {
         cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "second");
         DashboardPage page = open("twice", true);
         Locator disk = page.find(".disks [data-node=n3]");
-        seen(disk).not().containsText(" 0 replaced");
+        assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isPositive();
 
         page.find("#everything").check();
         page.labelled("Compact the log of n3").click();
 
-        seen(disk).containsText(" 0 replaced");
+        cluster.await(
+                "the log is compacted",
+                Duration.ofSeconds(30),
+                () -> debug("n3", "persist").get("dead_bytes").asLong() == 0);
+        seen(disk).containsText(debug("n3", "status").at("/store/keys").asLong() + " record");
         page.labelled("Snapshot now on n3").click();
         seen(disk).containsText(" 0 since snapshot");
-        assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isZero();
     }
 
     @Test

@@ -93,7 +93,7 @@ class DemoIT {
         cluster.awaitDown("n1", "n2");
         screen.put("n1", "lunch", "fish");
         screen.shows(screen.node("n2"), "down Restart soup old");
-        screen.shows(screen.node("n3"), "hint for n2: fish");
+        screen.shows(screen.node("n3"), "fallback hint for n2: fish");
         screen.shows(screen.answer("Put fish"), "stored");
         headlineSays("n2 has missed a write of lunch. n3 keeps it as a hint.");
         screen.shows(traffic(), "succeeded, 0 failed");
@@ -101,6 +101,7 @@ class DemoIT {
 
         page.getByLabel("Restart n2").click();
         screen.shows(screen.node("n2"), "fish by a");
+        screen.shows(screen.node("n2").locator(".loaded"), "of its log");
         seen(screen.find(".tag")).hasCount(0);
         headlineSays("All 4 nodes are up.");
         endOfStep();

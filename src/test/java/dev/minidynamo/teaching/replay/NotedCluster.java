@@ -128,7 +128,11 @@ final class NotedCluster {
         return ReplayBuilder.of(
                 archive.collected(),
                 new ReplayBuilder.Choice(
-                        key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now, requestMicros),
+                        key == null ? null : Key.utf8(key),
+                        now - SHOWN_MICROS,
+                        now,
+                        requestMicros,
+                        now),
                 Membership.of(cluster.spec.config()));
     }
 

@@ -264,7 +264,7 @@ class ReplayTest {
         Replay replay =
                 ReplayBuilder.of(
                         new CollectedReplayNotes(List.of(notes), List.of(seen)),
-                        new ReplayBuilder.Choice(null, 0, 3_000_000, 0),
+                        new ReplayBuilder.Choice(null, 0, 3_000_000, 0, 3_000_000),
                         Membership.of(NotedCluster.of(3).cluster.spec.config()));
         assertThat(replay.recording().steps())
                 .extracting(NotedCluster::text)

@@ -12,6 +12,7 @@ import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 import dev.minidynamo.dashboard.console.ReplicaAnswers;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.HealthView;
@@ -24,6 +25,7 @@ import dev.minidynamo.dashboard.live.NodeHead;
 import dev.minidynamo.dashboard.live.RingFragments;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.TrafficView;
+import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
 import dev.minidynamo.dashboard.scenario.ScenarioPanel;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.scenario.ScenarioStory;
@@ -48,7 +50,7 @@ class LiveFragments {
     /** Where a visitor reaches a node. */
     public record NodeAddress(String node, String published, String url) {}
 
-    record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
+    record HealthBar(HealthView health, String headline, TrafficView traffic, boolean readOnly) {}
 
     record Health(HealthView health) {}
 
@@ -60,7 +62,11 @@ class LiveFragments {
 
     record Copies(KeyCopiesTable.Rows rows, boolean ofScenario, boolean offersTraffic) {}
 
-    record Stores(List<HintsAndDiskColumn> columns, RingGeometry ring, boolean readOnly) {}
+    record Stores(
+            List<HintsAndDiskColumn> columns,
+            RingGeometry ring,
+            boolean showsStarts,
+            boolean readOnly) {}
 
     record Heads(List<NodeHead> heads, boolean ofScenario, boolean readOnly) {}
 
@@ -174,13 +180,18 @@ class LiveFragments {
                         .toList();
         List<EventTimeline.Event> lastEvents = moment.events().stream().limit(LAST_EVENTS).toList();
         HealthView health = cluster.health();
+        ScenarioDisplay display = story == null ? ScenarioDisplay.USUAL : story.display();
+        String headline =
+                display.cut() == null
+                        ? health.headline()
+                        : new ClusterHeadline(moment.snapshot(), display.cut()).text();
         List<NodeHead> heads = cluster.heads();
         List<Fragment> own =
                 List.of(
                         new Fragment(
                                 "parts/health",
                                 "health",
-                                new HealthBar(health, moment.traffic(), readOnly)),
+                                new HealthBar(health, headline, moment.traffic(), readOnly)),
                         new Fragment("parts/health", "nodes-file", new Health(health)),
                         new Fragment("parts/health", "sentence", new Health(health)),
                         new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
@@ -200,7 +211,11 @@ class LiveFragments {
                         new Fragment(
                                 "parts/live",
                                 "stores",
-                                new Stores(table.columns(), ring, readOnly)),
+                                new Stores(
+                                        table.columns(),
+                                        ring,
+                                        display.focus() == ScenarioDisplay.Focus.STARTS,
+                                        readOnly)),
                         new Fragment(
                                 "parts/nodes",
                                 "node-heads",

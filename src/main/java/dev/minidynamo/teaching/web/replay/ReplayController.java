@@ -43,15 +43,18 @@ final class ReplayController {
      * @param from the time at which the replay begins, in milliseconds since 1970
      * @param to the time at which it ends
      * @param at opens the replay at the last request before this time, and not at the latest fault
+     * @param fault opens the replay at the last fault before this time, and not at a later one
      */
     @GetMapping("/replay")
     RedirectView replay(
             ConsoleTarget target,
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
-            @RequestParam(defaultValue = "0") long at) {
+            @RequestParam(defaultValue = "0") long at,
+            @RequestParam(required = false) @Nullable Long fault) {
         Key key = key(target.encodedKey());
-        Replay replay = create(key, from, to == null ? Long.MAX_VALUE : to, at);
+        long end = to == null ? Long.MAX_VALUE : to;
+        Replay replay = create(key, from, end, at, fault == null ? end : fault);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
     }
@@ -60,20 +63,28 @@ final class ReplayController {
     @GetMapping(path = "/replay", params = "again")
     RedirectView recreate(@RequestParam long again) {
         Origin old = cached(again).origin();
-        Replay replay = create(old.key(), old.fromMillis(), Long.MAX_VALUE, old.requestMillis());
+        Replay replay =
+                create(
+                        old.key(),
+                        old.fromMillis(),
+                        Long.MAX_VALUE,
+                        old.requestMillis(),
+                        Long.MAX_VALUE);
         Origin origin =
                 new Origin(
                         old.key(), old.fromMillis(), old.requestMillis(), replay.lastStepMillis());
         return show(replay, origin, replay.stepAt(old.lastStepMillis()));
     }
 
-    private Replay create(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
+    private Replay create(
+            @Nullable Key key, long fromMillis, long toMillis, long atMillis, long faultMillis) {
         long now = System.currentTimeMillis();
         long first = Math.max(fromMillis, now - MAX_MILLIS);
         long last = Math.min(toMillis, now);
         long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
+        long fault = Math.min(Math.max(faultMillis, 0), last);
         ReplayBuilder.Choice choice =
-                new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request);
+                new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request, fault * 1_000);
         notes.readAll();
         synchronized (
                 this) { // one at a time, because each needs a processor and a copy of all notes
