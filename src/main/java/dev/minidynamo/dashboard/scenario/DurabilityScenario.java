@@ -67,10 +67,10 @@ final class DurabilityScenario implements Scenario.Script {
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
-                        "Each node replays its log to get its keys back. "
+                        "Each node replays its log to get its keys back, "
                                 + nodes[0]
-                                + " loads its snapshot, and replays only the records after it."
-                                + " Repairs add the few writes that were still on their way.",
+                                + " only the part after its snapshot. Repairs add the few writes"
+                                + " that were still on their way.",
                         this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",

@@ -18,6 +18,7 @@ import java.util.List;
  * @param waiting whether it pauses before its next step
  * @param steps all steps, also those that have not begun, but no healing that has nothing to do
  * @param verdict empty while it runs, unless the script has failed or was stopped
+ * @param scriptEndMillis the time at which the clean-up began; 0 before that
  * @param keys the keys that the table shows beside it
  * @param exchanges the latest requests, oldest first
  */
@@ -27,7 +28,7 @@ public record ScenarioStory(
         List<Line> steps,
         String verdict,
         long startedMillis,
-        long tookMillis,
+        long scriptEndMillis,
         List<Key> keys,
         List<ScenarioExchange> exchanges,
         ScenarioDisplay display) {
@@ -100,7 +101,11 @@ public record ScenarioStory(
                 lines,
                 verdict,
                 run.startedMillis(),
-                run.tookMillis(),
+                run.steps().stream()
+                        .filter(step -> step.role() == Role.CLEAN_UP)
+                        .mapToLong(Step::startedMillis)
+                        .findFirst()
+                        .orElse(0),
                 run.keys(),
                 run.exchanges(),
                 // After the script, no step explains a cut any longer.

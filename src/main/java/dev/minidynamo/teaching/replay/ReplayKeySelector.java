@@ -37,7 +37,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
         if (choice.key() != null) {
             Key key = HiddenKey.clientKeyOf(choice.key());
             return new ReplayKeySelector(
-                    List.of(key), Math.max(choice.fromMicros(), completeFrom(all, key)));
+                    List.of(key), Math.max(choice.fromMicros(), completeFrom(all, key, choice)));
         }
         List<UsedKey> affected = complete(all, affected(all, choice), choice);
         List<UsedKey> used = complete(all, lastUsed(all, choice), choice);
@@ -95,7 +95,9 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
             MergedReplayNotes all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
                 .limit(MAX_EXAMINED)
-                .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
+                .map(key ->
+                        new UsedKey(
+                                key, Math.max(choice.fromMicros(), completeFrom(all, key, choice))))
                 .filter(usedKey -> usedKey.completeFrom <= choice.toMicros())
                 .toList();
     }
@@ -106,13 +108,15 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
     /**
      * Returns the time from which on all nodes have noted everything about a key, because they were
-     * not too busy for it; {@link Long#MAX_VALUE} if one still is.
+     * not too busy for it; {@link Long#MAX_VALUE} if one still is at the end of the replay. A later
+     * load does not matter.
      */
-    private static long completeFrom(MergedReplayNotes all, Key key) {
+    private static long completeFrom(MergedReplayNotes all, Key key, ReplayBuilder.Choice choice) {
         int bits = Long.numberOfTrailingZeros(key.token());
         Map<Integer, Long> from = new LinkedHashMap<>();
         for (MergedReplayNotes.TimedNote timed : all.notes()) {
-            if (timed.note() instanceof Note.Thinned(int zeroBits)) {
+            if (timed.note() instanceof Note.Thinned(int zeroBits)
+                    && timed.micros() <= choice.toMicros()) {
                 long last = from.getOrDefault(timed.process(), Long.MIN_VALUE);
                 long now = last == Long.MAX_VALUE ? timed.micros() : last;
                 from.put(timed.process(), zeroBits > bits ? Long.MAX_VALUE : now);

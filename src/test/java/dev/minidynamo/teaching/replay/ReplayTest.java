@@ -275,6 +275,38 @@ class ReplayTest {
     }
 
     @Test
+    void aReplayOpensAtTheFaultThatIsAskedForAndIgnoresALoadAfterItsEnd() {
+        Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Operation.WRITE, "pizza", false);
+        List<ReplayNotePage.Entry> entries =
+                List.of(
+                        new ReplayNotePage.Entry(1, 3_000_000, asked),
+                        new ReplayNotePage.Entry(2, 6_000_000, new Note.Thinned(30)),
+                        new ReplayNotePage.Entry(3, 8_000_000, new Note.Thinned(0)));
+        List<CollectedReplayNotes.Event> events =
+                List.of(
+                        new CollectedReplayNotes.Event(
+                                1_000_000, new NodeId("n2"), CollectedReplayNotes.State.UP),
+                        new CollectedReplayNotes.Event(
+                                1_000_000, new NodeId("n3"), CollectedReplayNotes.State.UP),
+                        new CollectedReplayNotes.Event(
+                                2_000_000, new NodeId("n2"), CollectedReplayNotes.State.PAUSED),
+                        new CollectedReplayNotes.Event(
+                                4_000_000, new NodeId("n3"), CollectedReplayNotes.State.PAUSED));
+        CollectedReplayNotes.Notes notes =
+                new CollectedReplayNotes.Notes(new NodeId("n1"), 1, entries, List.of());
+
+        Replay replay =
+                ReplayBuilder.of(
+                        new CollectedReplayNotes(List.of(notes), events),
+                        new ReplayBuilder.Choice(null, 0, 5_000_000, 0, 3_500_000),
+                        Membership.of(NotedCluster.of(3).cluster.spec.config()));
+
+        List<String> steps = replay.recording().steps().stream().map(NotedCluster::text).toList();
+        assertThat(steps.get(replay.latestFaultStep())).isEqualTo("n2 is paused.");
+        assertThat(steps).anyMatch(step -> step.startsWith(PIZZA));
+    }
+
+    @Test
     void theSentencesShowValuesOfFortyCharacters() {
         NotedCluster nodes = NotedCluster.of(3);
         String value = "tomorrow at ten in the restaurant nearby";
