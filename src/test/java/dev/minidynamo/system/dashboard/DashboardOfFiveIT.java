@@ -71,7 +71,7 @@ class DashboardOfFiveIT {
     void theHintsOfTheScenarioWaitOnTheFallback() {
         DashboardPage page = live();
         page.find("[data-nav=scenarios]").click();
-        page.find("[name=pause]").evaluate("field => field.value = 0");
+        page.find(".scenario-list [name=pause]").evaluate("field => field.value = 0");
         page.labelled("Run Sloppy quorum and hinted handoff").click();
         Locator report = page.find(".report");
         seen(report).hasAttribute("data-state", "running");

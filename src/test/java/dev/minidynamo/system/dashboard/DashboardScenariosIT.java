@@ -275,6 +275,7 @@ class DashboardScenariosIT extends DashboardFixture {
         screen.find("#next-step").click();
         seen(screen.find("#scenario-step")).hasAttribute("data-state", "passed", STEP_TIMEOUT);
         seen(screen.page().getByLabel("Kill n2")).isVisible();
+        assertFits(openOnALaptop("/?scenario=shopping-cart"));
     }
 
     @Test
