@@ -67,7 +67,11 @@ final class DurabilityScenario implements Scenario.Script {
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
-                        "Each node replays its log to get its keys back. " + nodes[0] + " loads its snapshot, and skips the older records. Repairs add writes that were on their way.", this::start),
+                        "Each node replays its log to get its keys back. "
+                                + nodes[0]
+                                + " loads its snapshot, and skips the older records. Repairs add"
+                                + " writes that were on their way.",
+                        this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",
                         "No value has changed or is missing. The nodes can have a few more keys:"

@@ -91,7 +91,6 @@ final class ShoppingCartScenario implements Scenario.Script {
     private void add(String coordinator, String item) {
         for (String key : List.of(ordinary, cart)) {
             Write write = cluster.write(coordinator, key, item, "", 1);
-
             ScenarioExchange put = operations.exchangeOf(coordinator, key, item, 1, write);
             boolean timeDecides = key.equals(ordinary) && write.acknowledged();
             String time = timeDecides ? DisplayFormat.exactClock(write.writtenAtMillis()) : "";
@@ -107,7 +106,6 @@ final class ShoppingCartScenario implements Scenario.Script {
         cluster.clearLinkFaults();
         await(cart, List.of("bread", "milk"));
         await(ordinary, List.of("bread"));
-
         operations.evidence("the cart has bread and milk, the ordinary key only bread");
     }
 
