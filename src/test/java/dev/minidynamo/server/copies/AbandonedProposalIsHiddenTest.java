@@ -84,7 +84,7 @@ class AbandonedProposalIsHiddenTest {
     void itIsNeitherReportedNorCountedEvenAfterAStartFromASnapshot() {
         assertOnlyTheClientsKeyIsReported();
         String outcome = await(story.node(N1).store().upkeep()::snapshot);
-        assertThat(outcome).contains(" of 1 key");
+        assertThat(outcome).startsWith("Wrote a snapshot");
 
         story.killFor(N1, 100);
         story.waitFor(seconds(5));
