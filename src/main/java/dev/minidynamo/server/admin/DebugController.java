@@ -86,8 +86,14 @@ final class DebugController {
         String pretty = request.query().text(PRETTY);
         String accept = request.headers().get(HttpHeaders.ACCEPT);
         return pretty == null
-                ? accept != null && accept.contains(MediaType.TEXT_HTML_VALUE)
-                : !pretty.equals("false");
+                ? accept != null && isOfBrowser(accept)
+                : !pretty.matches("(?i)false|0");
+    }
+
+    /** The {@code HttpURLConnection} of Java 17 also asks for HTML, followed by GIF images. */
+    private static boolean isOfBrowser(String accept) {
+        return accept.contains(MediaType.TEXT_HTML_VALUE)
+                && !accept.contains(MediaType.IMAGE_GIF_VALUE);
     }
 
     @GetMapping("/status")

@@ -72,6 +72,8 @@ class DebugControllerTest {
         "pretty=true, application/json, true",
         "pretty=1, */*, true",
         "pretty=false, text/html, false",
+        "pretty=0, text/html, false",
+        "other=1, 'text/html, image/gif, image/jpeg, */*; q=0.2', false",
         "other=%zz, text/plain, false"
     })
     void theParameterDecidesAndIsNeverRefused(String query, String accept, boolean indented)
