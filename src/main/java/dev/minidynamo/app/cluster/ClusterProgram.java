@@ -121,17 +121,13 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             List<String> notes,
             ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
-        String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
-        int size = cluster.nodes().size();
         nodes.print(
                 "",
-                "Cluster \""
-                        + cluster.cluster()
-                        + "\" is up: "
-                        + size
-                        + " nodes, "
-                        + quorums
-                        + ".");
+                "Cluster \"%s\" is up: %d nodes, %s."
+                        .formatted(
+                                cluster.cluster(),
+                                cluster.nodes().size(),
+                                cluster.describeQuorums()));
         for (ClusterConfig.Member node : cluster.nodes()) {
             nodes.print("  " + node.id() + "  " + settings.url(node.address()));
         }

@@ -140,14 +140,11 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
                         "server.ssl applies only to clients. Before another node joins, replace it"
                                 + " by the setting tls.");
             }
-            ClusterConfig config = node.gossip().sloppyConfig();
             LOG.info(
-                    "Node {} is up: {} (N={}, R={}, W={})",
+                    "Node {} is up: {} ({})",
                     settings.id(),
                     port.url(listen.host()),
-                    config.n(),
-                    config.r(),
-                    config.w());
+                    node.gossip().sloppyConfig().describeQuorums());
         }
         if (membership.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);

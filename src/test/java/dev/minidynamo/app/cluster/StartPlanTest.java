@@ -36,6 +36,11 @@ class StartPlanTest {
     }
 
     @Test
+    void theQuorumsOfTheLineThatSaysUpAreInTheirUsualOrder() {
+        assertThat(file(SHIPPED.nodes(), 3, 1, 2).describeQuorums()).isEqualTo("N=3, R=1, W=2");
+    }
+
+    @Test
     void aStartNamesWhatTheFileChanges() {
         assertThat(THREE.withFile(file(ofSize(4).nodes(), 2, 2, 2)).lines(null))
                 .containsExactly(

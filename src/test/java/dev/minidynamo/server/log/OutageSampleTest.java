@@ -1,0 +1,71 @@
+package dev.minidynamo.server.log;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.simulation.story.StoryCopies;
+import dev.minidynamo.store.NodeStatus;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the log makes of the counters of a whole node, which runs in the simulator. */
+@Execution(ExecutionMode.CONCURRENT)
+class OutageSampleTest {
+
+    private final Story story = Story.ofNodes(3).start();
+    private final List<String> lines = new ArrayList<>();
+    private final OutageLog log = new OutageLog((_, line) -> lines.add(line));
+    private long nowMillis;
+
+    private void watchN1For(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            log.check(OutageSample.of(story.node(N1)), nowMillis += 1_000);
+            story.waitFor(seconds(1));
+        }
+    }
+
+    @Test
+    void theRepairsOfAHealthyClusterAreNotLogged() {
+        watchN1For(2);
+        StoryCopies copies = story.copies();
+        story.plant(N2, key("read"), copies.value(60_000, 20));
+        story.plant(N2, key("cold"), copies.value(60_000, 20));
+        story.waitFor(10);
+        story.get(N1, key("read"), r(3));
+        watchN1For(6);
+
+        NodeStatus status = story.node(N1).status();
+        assertThat(status.coordinator().repairs()).isPositive();
+        assertThat(status.antiEntropy().totalPulled()).isPositive();
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
+    void failedReadsAndWritesAreCounted() {
+        watchN1For(2);
+        story.kill(N2);
+        story.kill(N3);
+        watchN1For(5);
+
+        story.get(N1, key("milk"), r(2));
+        story.get(N1, key("milk"), r(2));
+        story.tryPut(N1, key("milk"), w(2));
+        watchN1For(2);
+
+        assertThat(lines)
+                .contains("Reads and lists that failed: 2.", "Writes that were rejected: 1.");
+    }
+}
