@@ -25,10 +25,11 @@ import dev.minidynamo.cli.servers.MainCommand;
  *       dev.minidynamo.app.setup.NodeProcessLauncher} starts a JVM for each of them, with {@code
  *       --id} and the options of {@link dev.minidynamo.process.jvm.NodeCommandLine}. Meanwhile,
  *       Spring creates the {@link dev.minidynamo.app.console.DashboardApplication}.
- *   <li>Each of these JVMs goes through steps 1 to 4 too. {@code NodeProgram.prepare} finds the
- *       node's cluster and locks its data folder. Spring then creates the {@link
- *       dev.minidynamo.server.NodeApplication}, whose {@code StoreConfiguration} declares the parts
- *       of the store, and {@link dev.minidynamo.server.NodeLifecycle} starts them.
+ *   <li>Each of these JVMs runs the unpacked copy, so it has nothing to unpack, and otherwise goes
+ *       through steps 1 to 4 too. {@code NodeProgram.prepare} finds the node's cluster and locks
+ *       its data folder. Spring then creates the {@link dev.minidynamo.server.NodeApplication},
+ *       whose {@code StoreConfiguration} declares the parts of the store, and {@link
+ *       dev.minidynamo.server.NodeLifecycle} starts them.
  *   <li>{@code ClusterProgram.started} waits until all nodes answer, and prints "Cluster is up".
  * </ol>
  */

@@ -50,16 +50,23 @@ public record ServerFlag(
         SWITCH
     }
 
-    /** What the nodes get if a dashboard or an agent with this flag starts them. */
+    /**
+     * What the nodes get if a dashboard or an agent with this flag starts them. They inherit every
+     * property of Mini Dynamo that has no row in the table.
+     */
     enum Children {
         INHERIT,
-        /** Each node gets a value of its own, or has no use for the flag. */
+        /** The flag is not passed on: each node gets a value of its own, or has no use for it. */
         OWN
     }
 
     private static final Set<Command> WITH_NODES = Set.of(MAIN, AGENT);
     private static final Set<Command> OF_CLUSTER = Set.of(MAIN, AGENT, CONSOLE);
 
+    /**
+     * A space separates the two names of a flag. A flag has two rows if its help differs by
+     * command.
+     */
     static final List<ServerFlag> ALL =
             List.of(
                     // What runs

@@ -31,7 +31,7 @@ import java.util.Objects;
 public final class ClusterProgram extends ServerProgram<Startup> {
 
     /** What {@link #prepare} has decided, for {@link #started}. */
-    private record Start(
+    private record Prepared(
             LocalCluster local, StartFacts facts, StartPlan plan, NodeProcessLauncher nodes) {}
 
     public ClusterProgram(CommandLineFlags flags) {
@@ -74,7 +74,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
         List<NodeLaunchSpec> launchSpecs = local.planAll(facts, plan);
         LocalCluster.folders(settings).update(plan.cluster());
         context.getBeanFactory()
-                .registerSingleton("clusterStart", new Start(local, facts, plan, nodes));
+                .registerSingleton("preparedCluster", new Prepared(local, facts, plan, nodes));
         Membership ring = Objects.requireNonNullElse(facts.saved(), Membership.of(plan.cluster()));
         return new Startup(
                 plan.cluster(),
@@ -84,31 +84,31 @@ public final class ClusterProgram extends ServerProgram<Startup> {
 
     @Override
     protected void started(Startup startup, ApplicationContext context) {
-        Start start = context.getBean(Start.class);
-        start.nodes.awaitUp();
+        Prepared prepared = context.getBean(Prepared.class);
+        prepared.nodes.awaitUp();
         ClusterPoller poller = context.getBean(ClusterPoller.class);
         poller.awaitReports();
-        StartPlan plan = start.plan;
+        StartPlan plan = prepared.plan;
         ClusterConfig cluster =
-                plan.changes().isEmpty() ? plan.cluster() : start.local.awaitChanges(plan);
+                plan.changes().isEmpty() ? plan.cluster() : prepared.local.awaitChanges(plan);
         List<String> notes;
         if (!cluster.equals(plan.cluster())) {
-            notes = StartNotes.linesAboutUnmadeChanges(start.facts, plan, cluster);
+            notes = StartNotes.linesAboutUnmadeChanges(prepared.facts, plan, cluster);
         } else if (plan.newcomers().isEmpty()) {
-            notes = StartNotes.lines(start.facts, plan);
+            notes = StartNotes.lines(prepared.facts, plan);
         } else {
-            notes = addNewcomers(start, context.getBean(ControlService.class));
+            notes = addNewcomers(prepared, context.getBean(ControlService.class));
             cluster = poller.snapshot().config();
         }
-        announce(start.nodes, cluster, notes, context);
+        announce(prepared.nodes, cluster, notes, context);
     }
 
     /** Lets the newcomers of the plan join, and returns the lines about the result. */
-    private static List<String> addNewcomers(Start start, ControlService control) {
+    private static List<String> addNewcomers(Prepared prepared, ControlService control) {
         try {
-            control.addOnceUp(start.plan.newcomers());
-            List<String> notes = new ArrayList<>(StartNotes.lines(start.facts, start.plan));
-            notes.addAll(StartNotes.linesAboutNextStart(start.local.planNextStart()));
+            control.addOnceUp(prepared.plan.newcomers());
+            List<String> notes = new ArrayList<>(StartNotes.lines(prepared.facts, prepared.plan));
+            notes.addAll(StartNotes.linesAboutNextStart(prepared.local.planNextStart()));
             return notes;
         } catch (ControlException | CommandException refused) {
             return List.of("Warning: " + refused.getMessage());

@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A program that is a Spring Boot application. Before its beans are created, it reads and checks
- * the {@link Settings}, chooses its port, and opens its data folder or starts its nodes. Errors
- * then end the start early, in one sentence.
+ * the {@link Settings}, and chooses its port. A node also opens its data folder, and a cluster or
+ * an agent starts its nodes. Errors then end the start early, in one sentence.
  *
  * @param <S> what the program has prepared, which its configuration class gets as a bean
  */

@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The main class with which the builds of the image and the packages record a class cache. The
- * image passes its plain jar and the file for the cache. A package passes only its packed jar.
+ * The main class with which the builds of the image and the packages record a class cache. It only
+ * calls {@link ClassCacheBuilder}. The image passes its plain jar and the file for the cache. A
+ * package passes only its packed jar.
  */
 public final class ClassCacheRecorder {
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /** Where the classes of this process come from, and which of them start the program. */
 public final class ProgramClassPath {
 
-    /** The main class of the processes that this process starts. */
+    /** The class that loads the program. A node that runs from a class path starts with it. */
     static final String LOADER = "dev.minidynamo.cli.launch.UnpackedProgramLoader";
 
     /** The class that the loader calls. */

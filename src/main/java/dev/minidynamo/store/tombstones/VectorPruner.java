@@ -34,8 +34,8 @@ import java.util.function.BooleanSupplier;
 final class VectorPruner {
 
     /**
-     * The minimum age of an entry of a version vector before the floor replaces it. It is longer
-     * than a write can be under way, and than clocks can differ.
+     * How old an entry of a version vector has to be before the floor replaces it, unless the grace
+     * period is shorter. This is longer than a write can be under way, and than clocks can differ.
      */
     private static final long MIN_AGE_MILLIS = 600_000;
 
