@@ -48,6 +48,16 @@ class CommandLineFlagsTest {
     }
 
     @Test
+    void onlyTheseFlagsAreNotInherited() {
+        assertThat(ServerFlag.ALL)
+                .filteredOn(flag -> flag.children() == ServerFlag.Children.OWN)
+                .extracting(flag -> flag.names().getFirst())
+                .containsExactlyInAnyOrder(
+                        "id node nodes port config heap heap listen listen join data-dir fault-injection read-only"
+                                .split(" "));
+    }
+
+    @Test
     void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
         CommandSpec spec = CommandSpec.create();
         FlagOptions.addTo(spec, ServerFlag.Command.MAIN);

@@ -1,0 +1,38 @@
+package dev.minidynamo.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.process.jvm.NodeCommandLine;
+import dev.minidynamo.store.Node;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.logging.LoggerGroups;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.annotation.DirtiesContext;
+
+/** Settings reach the parts of a node that they are meant for. */
+@SpringBootTest(properties = "dynamo.drain=250ms")
+@DirtiesContext
+@Tag("slow")
+class NodeSettingsTest {
+
+    @Autowired Node node;
+    @Autowired LoggerGroups loggerGroups;
+
+    @Test
+    void theDrainIsAnOptionOfTheStore() {
+        assertThat(node.options().membership().drainMillis()).isEqualTo(250);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"dev.minidynamo.start", "dev.minidynamo.cli", "dev.minidynamo.cli.launch"})
+    void aLevelForAPackageOfAnEarlierReleaseAppliesToTheClassesThatHaveMoved(String earlier) {
+        assertThat(loggerGroups.get(earlier).getMembers())
+                .contains(NodeCommandLine.class.getPackageName());
+    }
+}
