@@ -133,7 +133,9 @@ class ExportIT extends CommandLineFixture {
                 "{\"key\":\"a\",\"value\":\"1\"}\n"
                         + "{\"key\":\"b\",\"values\":[{\"value\":\"1\"},{\"value\":\"2\"}]}";
         assertThat(take(to, two)).isEqualTo(2);
-        assertThat(err.toString()).startsWith("mini-dynamo: stopped at line 2: this cluster keeps");
+        assertThat(err.toString())
+                .startsWith("mini-dynamo: stopped at line 2: this cluster would keep only one");
+        assertThat(to.send("GET", to.url("n1") + "/kv/b", null).statusCode()).isEqualTo(404);
     }
 
     @Test

@@ -102,6 +102,12 @@ class ReplayOfMachinesIT {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
     }
 
+    /** A write is acknowledged by two owners, which can be before the fallback has its hint. */
+    private static void awaitHintFor(String owner) {
+        List<String> others = cluster.ids().stream().filter(id -> !id.equals(owner)).toList();
+        cluster.await("a hint is kept", () -> cluster.metric("dynamo_hints", others) > 0);
+    }
+
     private static void awaitHints() {
         cluster.await("all hints are delivered", () -> cluster.metric("dynamo_hints") == 0);
     }
@@ -133,6 +139,7 @@ class ReplayOfMachinesIT {
         cluster.kill("n2");
         cluster.awaitDown("n1", "n2");
         write("n1", key, "pizza");
+        awaitHintFor("n2");
         awaitShown("4 of 5 nodes up");
         cluster.restart("n2");
         awaitHints();
@@ -154,6 +161,7 @@ class ReplayOfMachinesIT {
         cluster.pause("n3");
         cluster.awaitDown("n1", "n3");
         write("n1", key, "green");
+        awaitHintFor("n3");
         cluster.resume("n3");
         awaitHints();
         assertThat(replay(key))

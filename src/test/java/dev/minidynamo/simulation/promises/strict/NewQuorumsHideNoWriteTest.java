@@ -102,6 +102,9 @@ class NewQuorumsHideNoWriteTest {
         assertThat(last.ring().members().config())
                 .extracting(ClusterConfig::r, ClusterConfig::w)
                 .containsExactly(2, 2);
+
+        // The node reports the difference once it has lasted longer than a restart of the others.
+        story.waitFor(seconds(20));
         assertThat(last.status().events())
                 .anyMatch(event -> event.text().contains("only sloppy requests use"));
     }
