@@ -62,20 +62,21 @@ final class DurabilityScenario implements Scenario.Script {
                         this::takeSnapshot),
                 new ScenarioStep(
                         "Kill all nodes while clients write more keys",
-                        "The logs grow, and then every node is down. The data is now only on the"
-                                + " disks.",
+                        "The logs get more records, until every node is down and the data is only"
+                            + " on the disks. A dead node shows the last count that it has"
+                            + " reported.",
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
                         "Each node replays its log to get its keys back. "
                                 + nodes[0]
-                                + " loads its snapshot, and skips the older records. Repairs add"
-                                + " writes that were on their way.",
+                                + " loads its snapshot, and skips the older records. If a log lacks"
+                                + " some of the last writes, the node gets them from the others.",
                         this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",
-                        "No value has changed or is missing. The nodes can have a few more keys:"
-                                + " writes that were stored, but not yet acknowledged.",
+                        "Each value is compared with what was written. The nodes can have a few"
+                            + " more keys: writes that were stored, but not yet acknowledged.",
                         this::readAll));
     }
 
@@ -150,7 +151,7 @@ final class DurabilityScenario implements Scenario.Script {
             operations.progress(++read, acknowledgedWrites());
         }
         keys.checkAllReadable(nodes[0], Word.FIRST);
-        keys.showRequests("Get " + acknowledgedWrites() + " keys", "all found");
+        keys.showRequests("Get " + acknowledgedWrites() + " keys", "all as written");
         operations.evidence(
                 "all %d writes are readable: the first %d, and %d more"
                         .formatted(acknowledgedWrites(), KEYS, read));

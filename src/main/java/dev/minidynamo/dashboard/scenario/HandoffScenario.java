@@ -48,8 +48,9 @@ final class HandoffScenario implements Scenario.Script {
             steps.add(
                     new ScenarioStep(
                             "Add a node, so that each key has a fallback",
-                            "So far, every node owns every key. With one more node, each key has a"
-                                + " spare node that can stand in for a dead owner: its fallback.",
+                            "So far, every node owns every key. Now each key gets a spare node,"
+                                + " which can stand in for a dead owner: its fallback. The ring"
+                                + " decides for each key which node that is.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
@@ -78,7 +79,7 @@ final class HandoffScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Kill and restart the "
                                 + (withFallback ? "fallback" : "node with the hints"),
-                        "The hints are on its disk, so it comes back with the yellow tags.",
+                        "The hints are on its disk, so it still has them when it is back.",
                         this::restartKeeper));
         steps.add(
                 new ScenarioStep(
@@ -91,9 +92,10 @@ final class HandoffScenario implements Scenario.Script {
         steps.add(
                 new ScenarioStep(
                         "Connect " + victim + ", and wait for the hints",
-                        "The cut ends. The yellow tags disappear, and "
+                        "The cut ends. As soon as the nodes notice that, the hints are delivered,"
+                            + " and "
                                 + victim
-                                + " gets the new values from the hints.",
+                                + " gets the new values from them.",
                         this::deliver));
         return steps;
     }

@@ -107,7 +107,7 @@ final class ScenarioKeySet {
     ScenarioStep firstStep(String owner, String coordinator) {
         return firstStep(
                 "Write " + OF_ONE_NODE + " keys that have a copy on " + owner,
-                COPIES_APPEAR,
+                "The screen follows a sample of these keys. " + COPIES_APPEAR,
                 () -> ownedBy(owner, coordinator),
                 coordinator);
     }
