@@ -71,9 +71,15 @@ public record BigScreen(
                     cluster,
                     null,
                     "Put a value or switch on Traffic, and this screen follows a key.",
-                    node -> card(cluster, node, List.of()));
+                    node -> card(node, List.of(), recentlyLoaded(cluster, node)));
         }
-        return withKey(cluster, null, key, chosen != null, history.about(key));
+        return withKey(
+                cluster,
+                null,
+                key,
+                chosen != null,
+                history.about(key),
+                node -> recentlyLoaded(cluster, node));
     }
 
     /** Returns the screen beside a scenario, which shows only what the scenario is about. */
@@ -83,8 +89,8 @@ public record BigScreen(
         return switch (story.display().focus()) {
             case LAST_KEY ->
                     key == null
-                            ? withoutKey(cluster, cut, "", node -> card(cluster, node, List.of()))
-                            : withKey(cluster, cut, key, true, List.of());
+                            ? withoutKey(cluster, cut, "", node -> card(node, List.of(), ""))
+                            : withKey(cluster, cut, key, true, List.of(), _ -> "");
             case ALL_KEYS -> withKeys(cluster, cut, story.keys());
             case LOGS -> withoutKey(cluster, cut, "", node -> logCard(cluster, node, ""));
             case STARTS ->
@@ -101,7 +107,8 @@ public record BigScreen(
             @Nullable ExplainedCut cut,
             Key key,
             boolean chosen,
-            List<ConsoleAnswer> answers) {
+            List<ConsoleAnswer> answers,
+            Function<NodeSnapshot, String> loaded) {
         NetworkSplit split = drawnSplit(cluster, cut);
         KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
         KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
@@ -111,7 +118,10 @@ public record BigScreen(
                 row,
                 chosen,
                 split != null,
-                sides(cluster, split, node -> card(cluster, node, onlyKey(node, row, copies))),
+                sides(
+                        cluster,
+                        split,
+                        node -> card(node, onlyKey(node, row, copies), loaded.apply(node))),
                 answers);
     }
 
@@ -123,7 +133,7 @@ public record BigScreen(
                         .map(key -> cluster.copies().compare(key, cluster.ring()))
                         .map(copies -> KeyCopiesTable.row(cluster, copies, List.of()))
                         .toList();
-        return withoutKey(cluster, cut, "", node -> card(cluster, node, labelledKeys(node, rows)));
+        return withoutKey(cluster, cut, "", node -> card(node, labelledKeys(node, rows), ""));
     }
 
     /** Returns a screen that follows no single key, with {@code advice} below its headline. */
@@ -172,14 +182,16 @@ public record BigScreen(
                 .toList();
     }
 
-    private static NodeCard card(
-            ClusterSnapshot cluster, NodeSnapshot node, List<KeyOnCard> copies) {
-        return new NodeCard(
-                node.id(), copies, null, node.hasJustRecovered() ? loaded(cluster, node) : "");
+    private static NodeCard card(NodeSnapshot node, List<KeyOnCard> copies, String loaded) {
+        return new NodeCard(node.id(), copies, null, loaded);
     }
 
     private static NodeCard logCard(ClusterSnapshot cluster, NodeSnapshot node, String loaded) {
         return new NodeCard(node.id(), List.of(), LogCard.of(cluster, node), loaded);
+    }
+
+    private static String recentlyLoaded(ClusterSnapshot cluster, NodeSnapshot node) {
+        return node.hasJustRecovered() ? loaded(cluster, node) : "";
     }
 
     private static String loaded(ClusterSnapshot cluster, NodeSnapshot node) {

@@ -371,7 +371,11 @@ public record KeyCopiesTable(
                         .toList());
     }
 
-    /** A node that is not an owner keeps a hint only if it has stood in for an owner. */
+    /**
+     * Every node that is not an owner is one of the key's fallbacks, but the word appears only
+     * while it keeps a hint. The hint does not tell whether the node has stood in for an owner, or
+     * has coordinated a strict write.
+     */
     private static String noteOfOtherNode(Holding holding) {
         return holding.hints().isEmpty() ? "not an owner" : "fallback";
     }

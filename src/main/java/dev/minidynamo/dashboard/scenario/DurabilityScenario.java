@@ -1,6 +1,5 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay.Focus;
@@ -63,8 +62,8 @@ final class DurabilityScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Kill all nodes while clients write more keys",
                         "The logs get more records, until every node is down and the data is only"
-                            + " on the disks. A dead node shows the last count that it has"
-                            + " reported.",
+                                + " on the disks. A dead node shows the last count that it has"
+                                + " reported.",
                         this::killUnderLoad),
                 new ScenarioStep(
                         "Start all nodes",
@@ -76,12 +75,11 @@ final class DurabilityScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Read every acknowledged write",
                         "Each value is compared with what was written. The nodes can have a few"
-                            + " more keys: writes that were stored, but not yet acknowledged.",
+                                + " more keys: writes that were stored, but not yet acknowledged.",
                         this::readAll));
     }
 
     private void takeSnapshot() {
-
         cluster.takeSnapshot(nodes[0]);
         String error =
                 Objects.requireNonNullElse(
@@ -98,11 +96,8 @@ final class DurabilityScenario implements Scenario.Script {
         NodeStart start = starts.get(nodes[0]);
         if (start != null) {
             operations.check(start.fromSnapshot(), nodes[0] + " has not loaded its snapshot.");
-            String saving =
-                    "%s had to replay only %s"
-                            .formatted(nodes[0], DisplayFormat.count(start.records(), "record"));
-            operations.evidence("with its snapshot, " + saving);
-            startFromSnapshot = " With its snapshot, " + saving + ".";
+            // A compaction after the snapshot can undo the saving, so the result claims none.
+            startFromSnapshot = " " + nodes[0] + " " + start.phrase() + ".";
         }
     }
 

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.dashboard.bigscreen.BigScreen.NodeCard;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ExplainedCut;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
@@ -176,5 +177,59 @@ class BigScreenTest {
                 .isEqualTo("loaded a snapshot and replayed 106 records of its log");
         assertThat(card(besideScenario(cluster, Focus.LOGS, null), "n1").loaded()).isEmpty();
         assertThat(card(besideScenario(cluster, Focus.LAST_KEY, null), "n1").loaded()).isEmpty();
+    }
+
+    @Test
+    void aScenarioAboutKeysLeavesOutWhatANodeHasJustLoaded() {
+        copies.started("n1", null, 7).copy("lunch", "fish", 5_000, "n1");
+        ClusterSnapshot cluster =
+                told(
+                        healthy(3),
+                        "n1",
+                        Map.of("startedMillis", NOW - 1_000, "clock", Map.of("wallMillis", NOW)));
+
+        assertThat(card(screen(cluster), "n1").loaded()).isEqualTo("replayed 7 records of its log");
+        for (Focus focus : List.of(Focus.LAST_KEY, Focus.ALL_KEYS)) {
+            assertThat(card(besideScenario(copies.in(cluster), focus, null), "n1").loaded())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theBarsOfAllLogsHaveTheScaleOfTheLongest() {
+        copies.log("n1", 400, 300).log("n2", 500, 0).log("n3", 250, 0);
+        BigScreen screen = besideScenario(copies.in(snapshot(UP, UP, DOWN)), Focus.LOGS, null);
+
+        assertThat(card(screen, "n1").log())
+                .isEqualTo(new LogCard("1,204 keys", 60, 20, "100 records after its snapshot"));
+        assertThat(card(screen, "n2").log())
+                .isEqualTo(new LogCard("1,204 keys", 0, 100, "500 records in its log"));
+        assertThat(card(screen, "n3").log())
+                .isEqualTo(new LogCard("", 0, 50, "at least 250 records in its log"));
+    }
+
+    @Test
+    void aNewProcessDoesNotSayWhatTheOneBeforeItHasLoaded() {
+        ClusterSnapshot before = copies.started("n1", null, 7).in(healthy(3));
+        ClusterSnapshot restarted =
+                new ClusterSnapshot(
+                        NOW,
+                        before.ring(),
+                        told(healthy(3), "n1", Map.of("startedMillis", NOW - 1_000)).nodes(),
+                        before.links(),
+                        before.copies(),
+                        0);
+
+        assertThat(card(besideScenario(before, Focus.STARTS, null), "n1").loaded()).isNotEmpty();
+        assertThat(card(besideScenario(restarted, Focus.STARTS, null), "n1").loaded()).isEmpty();
+    }
+
+    @Test
+    void anExplainedCutThatHasEndedIsNoLongerCalledACut() {
+        ExplainedCut explained = new ExplainedCut("n2", "to keep anti-entropy out");
+        List<List<String>> sides = List.of(List.of("n1", "n3"), List.of("n2"));
+
+        assertThat(explained.describe(new NetworkSplit(sides, false)))
+                .isEqualTo("n2 is reconnecting");
     }
 }

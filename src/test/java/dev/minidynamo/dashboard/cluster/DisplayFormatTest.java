@@ -15,4 +15,9 @@ class DisplayFormatTest {
         assertThat(DisplayFormat.signedMillis(-3)).isEqualTo("−3 ms");
         assertThat(DisplayFormat.count(1, "hint")).isEqualTo("1 hint");
     }
+
+    @Test
+    void anExactTimeHasThreeDigitsOfMilliseconds() {
+        assertThat(DisplayFormat.exactClock(7_041)).matches("\\d\\d:\\d\\d:07\\.041");
+    }
 }

@@ -41,6 +41,7 @@ public final class SampleCopies {
     private final Map<String, Map<Key, KeyState>> nodes = new LinkedHashMap<>();
     private final Set<Key> keys = new LinkedHashSet<>();
     private final Map<String, StoreStatus.Start> starts = new LinkedHashMap<>();
+    private final Map<String, LogSpaceMap> logs = new LinkedHashMap<>();
     private long changes;
 
     /** Gives nodes a copy that a client wrote some time ago; a null value is a delete. */
@@ -80,6 +81,14 @@ public final class SampleCopies {
         return this;
     }
 
+    /** Lets a node report a log, whose first records a snapshot covers unless they are 0. */
+    public SampleCopies log(String node, long records, long inSnapshot) {
+        Long mark = inSnapshot == 0 ? null : inSnapshot;
+        long after = records - inSnapshot;
+        logs.put(node, new LogSpaceMap(0, records, records, 0, 0, mark, after, 256, List.of()));
+        return this;
+    }
+
     private KeyState state(String node, String name) {
         Key key = Key.utf8(name);
         keys.add(key);
@@ -116,7 +125,7 @@ public final class SampleCopies {
                                     states,
                                     true,
                                     0,
-                                    EMPTY_LOG,
+                                    logs.getOrDefault(node.id(), EMPTY_LOG),
                                     starts.getOrDefault(node.id(), FIRST_START));
                     reports.put(node.view().id(), LatestNodeCopiesReport.NONE.after(report, NOW));
                 });

@@ -309,7 +309,7 @@ class DashboardScenariosIT extends DashboardFixture {
         advance(screen, "Read every acknowledged write");
         screen.find("#next-step").click();
         seen(screen.find("#scenario-step"))
-                .containsText("n1 had to replay only " + replayed.get(0) + " records");
+                .containsText("n1 loaded a snapshot and replayed " + replayed.get(0) + " records");
     }
 
     @Test
