@@ -69,8 +69,8 @@ final class DurabilityScenario implements Scenario.Script {
                         "Start all nodes",
                         "Each node replays its log to get its keys back. "
                                 + nodes[0]
-                                + " loads its snapshot, and skips the older records. If a log lacks"
-                                + " some of the last writes, the node gets them from the others.",
+                                + " loads its snapshot, and skips the older records. Peers supply"
+                                + " any write that a log lacks.",
                         this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",

@@ -48,9 +48,9 @@ final class HandoffScenario implements Scenario.Script {
             steps.add(
                     new ScenarioStep(
                             "Add a node, so that each key has a fallback",
-                            "So far, every node owns every key. Now each key gets a spare node,"
-                                + " which can stand in for a dead owner: its fallback. The ring"
-                                + " decides for each key which node that is.",
+                            "So far, every node owns every key. Now each key gets a spare node that"
+                                + " can stand in for a dead owner: its fallback. The ring chooses"
+                                + " it.",
                             this::addFallback));
         }
         steps.add(keys.firstStep(victim, writer));
@@ -93,7 +93,7 @@ final class HandoffScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Connect " + victim + ", and wait for the hints",
                         "The cut ends. As soon as the nodes notice that, the hints are delivered,"
-                            + " and "
+                                + " and "
                                 + victim
                                 + " gets the new values from them.",
                         this::deliver));

@@ -63,7 +63,7 @@ final class ShoppingCartScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Write bread to both keys through " + second,
                         "The two sides now disagree about both keys. Each copy of the cart is"
-                            + " incomplete, because it lacks the value of the other side.",
+                                + " incomplete, because it lacks the value of the other side.",
                         () -> add(second, "bread")),
                 new ScenarioStep(
                         "Heal the network",

@@ -303,6 +303,7 @@ class DashboardScenariosIT extends DashboardFixture {
                 "loaded a snapshot and replayed " + replayed.get(0) + " records of its log");
         seen(screen.node("n2").locator(".records"))
                 .hasText("replayed " + replayed.get(1) + " records of its log");
+        seen(screen.find(".big-screen")).containsText("All 3 nodes are up.");
         screen.isLegible();
         assertThat(violations(screen.page())).isEmpty();
 
