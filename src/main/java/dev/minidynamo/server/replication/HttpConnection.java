@@ -31,9 +31,10 @@ import javax.net.ssl.SSLSocket;
  * <p>It supports only what nodes need: no redirects, proxies, cookies or retries, and all lengths
  * are limited. Calling {@link #close} from another thread ends a blocked exchange.
  *
- * <p>Nodes and the command {@code bench} use this client because it takes less processor time for
- * each write than Jetty's. Each queue sends a batch and reads the response on one thread, with a
- * blocking socket. The cost is code that a library would usually provide.
+ * <p>Nodes and the command {@code bench} use this client because nodes serve more requests with it
+ * than with Jetty's; {@code docs/benchmarks.md} has the figures. Each queue sends a batch and reads
+ * the response on one thread, with a blocking socket. The cost is code that a library would usually
+ * provide.
  */
 public final class HttpConnection implements AutoCloseable {
 
