@@ -23,8 +23,6 @@ final class HandoffScenario implements Scenario.Script {
     private final String victim;
     private String addedNode = "";
     private String keeper = "";
-    private long hints;
-    private long deliveryMillis;
 
     HandoffScenario(ScenarioOperations operations) {
         this.operations = operations;
@@ -119,7 +117,7 @@ final class HandoffScenario implements Scenario.Script {
         cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
         operations.openReplayAtLastFault();
         keeper = cluster.keeperOfHints(victim);
-        hints = cluster.hintsFor(victim);
+        long hints = cluster.hintsFor(victim);
         operations.evidence(
                 hasFallbacks()
                         ? keeper + " is next on the ring and stands in for " + victim
@@ -147,7 +145,7 @@ final class HandoffScenario implements Scenario.Script {
 
     private void deliver() throws InterruptedException {
         cluster.clearLinkFaults();
-        deliveryMillis =
+        long deliveryMillis =
                 cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
         operations.evidence("all hints were delivered after " + duration(deliveryMillis));
         keys.awaitOn(victim, writer);
@@ -161,8 +159,8 @@ final class HandoffScenario implements Scenario.Script {
 
     @Override
     public String result() {
-        return "All %d writes succeeded while %s was down. %s kept %d hints through a kill, and delivered them within %s once it could reach %s."
-                        .formatted(KEYS, victim, keeper, hints, duration(deliveryMillis), victim)
+        return "All %d writes succeeded while %s was down. %s kept the hints through a kill, and delivered them once it could reach %s."
+                        .formatted(KEYS, victim, keeper, victim)
                 + (addedNode.isEmpty()
                         ? ""
                         : " "
