@@ -10,10 +10,10 @@ import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ring.RingShares;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The data that a planned change of the ring would move.
@@ -59,7 +59,8 @@ public record RingChangePreview(
         Ring after = new Ring(next);
         boolean joins = !before.members().contains(id);
         boolean dead = !next.contains(id);
-        double modulo = movedByModulo(before.members().staying().size(), next.staying().size());
+        double modulo =
+                RingShares.movedByModulo(before.members().staying().size(), next.staying().size());
         return new RingChangePreview(
                 id.value(),
                 joins,
@@ -73,7 +74,7 @@ public record RingChangePreview(
                         Move.between(before, after, from -> keysPerPartition(snapshot, from))),
                 "The first replica changes for %s of the keys, on the marked arcs. With hash modulo number of nodes, it would change for %s."
                         .formatted(
-                                wholePercent(shareWithNewFirstOwner(before, after)),
+                                wholePercent(RingShares.ofFirstOwner(joins ? after : before, id)),
                                 wholePercent(modulo)),
                 joins ? warning(snapshot.config().n()) : "");
     }
@@ -116,27 +117,6 @@ public record RingChangePreview(
         Optional<NodeSnapshot> from = snapshot.node(id.value());
         long liveKeys = from.map(node -> node.report().store().liveKeys()).orElse(0L);
         return (double) liveKeys / Math.max(1, snapshot.ring().ownedBy(id).cardinality());
-    }
-
-    private static double shareWithNewFirstOwner(Ring before, Ring after) {
-        long replaced =
-                IntStream.range(0, Ring.PARTITIONS)
-                        .filter(p -> !firstOwner(before, p).equals(firstOwner(after, p)))
-                        .count();
-        return (double) replaced / Ring.PARTITIONS;
-    }
-
-    private static NodeId firstOwner(Ring ring, int partition) {
-        return ring.preferenceList(partition).owners().getFirst();
-    }
-
-    /**
-     * Returns the share of keys that would move if {@code hash modulo nodes} chose the node of a
-     * key, and the number of nodes changed from a to b.
-     */
-    private static double movedByModulo(int a, int b) {
-        long stay = IntStream.range(0, a * b).filter(hash -> hash % a == hash % b).count();
-        return 1 - (double) stay / (a * b);
     }
 
     private static String wholePercent(double share) {
