@@ -1,6 +1,9 @@
 // Where the nodes and the clients stand: within the ring, or below the lanes of a race.
 import { CENTRE, at } from "./svg.js";
 
+/** The marks of a step that does not show the ring, as in Recording.Step. */
+export const NO_RING = -1;
+
 export const RACE_SIZE = { width: 900, height: 740 };
 
 // The nodes are in the order of the key's preference list, so that each client stands beside its coordinator.
@@ -23,6 +26,7 @@ export const showsRace = (film) => Boolean(film.steps[0].race) && film.nodes.len
 export function placeOf(film, node) {
   if (showsRace(film)) return RACE.nodes[film.rings[0].orders[0].indexOf(node)];
   const count = film.nodes.length;
+  if (film.steps.at(-1).marks === NO_RING) return { ...at((360 * node) / count, 260), r: 84 }; // the nodes take the room of the ring
   return { ...at((360 * node) / count, count > 5 ? 196 : 182), r: count > 6 ? 58 : count > 5 ? 64 : 72 };
 }
 

@@ -1,4 +1,5 @@
 // The ring around the nodes: whose part is where, where the key lies, and whom one meets from there.
+import { NO_RING } from "./places.js";
 import { arc, at, chip, choosable, draw, shortened } from "./svg.js";
 
 const BAND = 322;
@@ -8,6 +9,7 @@ const WIDE_ENOUGH = 9;
 const MARK_DEGREES = 5;
 
 export function drawRing(film, ring, key, marks) {
+  if (marks === NO_RING) return "";
   const { arcs, orders } = film.rings[ring];
   const place = film.keys[key];
   const owners = orders[key].slice(0, film.quorums.n);

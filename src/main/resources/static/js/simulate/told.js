@@ -6,16 +6,16 @@ let told;
 let bars = [];
 let ties = [];
 
-export function showTold(place, verdict, film, event, seek) {
+// With sumsUp, the end of the run shows its last contradiction again.
+export function showTold(place, verdict, film, event, seek, sumsUp) {
   if (told !== film.told) build(place, film, seek);
   place.hidden = bars.length === 0 || Boolean(film.scenes && bars.length > MAX_REPLAY_BARS);
   bars.forEach((bar) => follow(bar, film, event));
   ties.forEach(({ element, heard }) => (element.hidden = event < heard));
-  const latest = event === film.last ? 0 : Math.max(...bars.map(({ end }) => (end > event ? 0 : end))); // a newer answer ends the talk of an old one
+  const latest = sumsUp && event === film.last ? 0 : Math.max(...bars.map(({ end }) => (end > event ? 0 : end))); // a newer answer ends the talk of an old one
   const { finding } = film; // of a rule's run
   const found = finding.event >= 0 && event >= finding.event ? { ...finding, broken: true } : told.contradictions.findLast((_, i) => event >= ties[i].heard && ties[i].heard >= latest);
-  const all = event === film.last && bars.length > 1 ? "No contradiction was found between these answers." : "";
-  const text = found?.text ?? all;
+  const text = found?.text ?? "";
   if (verdict.textContent !== text) verdict.textContent = text;
   verdict.dataset.level = !found ? "" : found.broken ? "broken" : "old";
 }

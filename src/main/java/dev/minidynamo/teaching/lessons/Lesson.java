@@ -5,6 +5,7 @@ import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -28,9 +29,17 @@ public record Lesson(
      * A suggestion to repeat the lesson while one {@link OptionalStoreFeature} of all nodes, such
      * as read repair, is disabled.
      *
+     * @param question what the page asks beside the button that starts the repetition
+     * @param conclusion the text of the repetition's last step
      * @param acts additional {@link VisitorAction}s, as in URLs; usually empty
      */
-    public record Trial(OptionalStoreFeature part, String sentence, String acts) {}
+    public record Trial(
+            OptionalStoreFeature part, String question, String conclusion, String acts) {
+
+        LessonRunOverrides overrides() {
+            return new LessonRunOverrides(VisitorAction.all(List.of(acts)), Set.of(part));
+        }
+    }
 
     public static Lesson of(
             String name, String section, LessonSetup setup, Consumer<LessonScript> script) {
@@ -50,12 +59,9 @@ public record Lesson(
         return new Lesson(name, title, about, section, live, some, setup, script, trial);
     }
 
-    /**
-     * Suggests to repeat the lesson while {@code part} is disabled; {@code sentence} describes the
-     * effect.
-     */
-    Lesson without(OptionalStoreFeature part, String sentence, String... acts) {
-        Trial last = new Trial(part, sentence, String.join(",", acts));
+    /** Adds a {@link Trial}, which repeats the lesson while {@code part} is disabled. */
+    Lesson without(OptionalStoreFeature part, String question, String conclusion, String... acts) {
+        Trial last = new Trial(part, question, conclusion, String.join(",", acts));
         return new Lesson(name, title, about, section, live, knobs, setup, script, last);
     }
 }

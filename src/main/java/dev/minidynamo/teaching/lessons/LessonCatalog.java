@@ -1,9 +1,13 @@
 package dev.minidynamo.teaching.lessons;
 
+import dev.minidynamo.store.ring.RingShares;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
+import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The lessons, in the order in which they should be taught. */
 public final class LessonCatalog {
@@ -26,19 +30,29 @@ public final class LessonCatalog {
                     .knobs("vnodes")
                     .without(
                             OptionalStoreFeature.HINTS,
-                            "What if an owner is down during the write, and no node keeps a hint"
-                                    + " for it?",
+                            "What if an owner is down, and no other node takes its place?",
+                            "The write and the read succeeded without n5, because two of the three"
+                                + " owners are enough. But n5 has no copy. Later lessons show how"
+                                + " it gets one.",
                             "0ms:kill:n5");
 
     private static void keys(LessonScript script) {
         script.marks(
-                0,
-                "Each node has several positions on the ring, its virtual nodes. Hashes of the"
-                        + " node's name determine them.");
-        script.marks(1, "The key is hashed too. This is the position of “lunch”.");
+                Recording.Step.NO_RING,
+                "If every node stored every key, more nodes would add no room. So each key is"
+                    + " stored on only a few nodes, and every node must be able to tell on which"
+                    + " ones.");
+        script.marks(
+                1,
+                "A hash function turns each key into a number. The ring is the range of all these"
+                    + " numbers, bent into a circle. This is the position of “lunch”.");
+        script.marks(
+                1,
+                "Each node has several positions too, from hashes of its name. They are its virtual"
+                    + " nodes. Each arc has the colour of the node at its clockwise end.");
         script.marks(
                 2,
-                "Go clockwise from there. The first node is {1}: it is the first owner of the"
+                "Go clockwise from “lunch”. The first node is {1}: it is the first owner of the"
                         + " key.");
         script.marks(
                 4,
@@ -58,8 +72,29 @@ public final class LessonCatalog {
         script.get(4);
         script.settle();
         script.step(
-                "Each node's share of all copies: {shares}. Give the nodes more positions with the"
-                        + " slider, and the shares become more even.");
+                "Why a ring? A new node only takes the arcs before its own positions, so few keys"
+                    + " move. With a rule such as hash modulo the number of nodes, most keys would"
+                    + " move.");
+        List<Integer> places =
+                IntStream.rangeClosed(1, script.order.size())
+                        .boxed()
+                        .sorted(Comparator.comparingDouble(script::shareOfRing))
+                        .toList();
+        script.step(
+                "The arcs of "
+                        + script.name(places.getLast())
+                        + " cover "
+                        + percent(script.shareOfRing(places.getLast()))
+                        + " of the ring, and those of "
+                        + script.name(places.getFirst())
+                        + " only "
+                        + percent(script.shareOfRing(places.getFirst()))
+                        + ". With many positions for each node, the shares become more even. Try it"
+                        + " with the slider.");
+    }
+
+    private static String percent(double share) {
+        return Math.round(100 * share) + "\u00a0%";
     }
 
     private static final Lesson QUORUMS =
@@ -71,8 +106,11 @@ public final class LessonCatalog {
                     .knobs("n", "r", "w")
                     .without(
                             OptionalStoreFeature.HINTS,
-                            "What if an owner is down during the write, and no node keeps a hint"
-                                    + " for it?",
+                            "What if an owner is down during the write, and no other node takes its"
+                                + " place?",
+                            "n5 missed the write, and the read still returned fish. Two owners"
+                                + " stored the write and two answered the read, so at least one of"
+                                + " them did both.",
                             "2ms:kill:n5,60ms:start:n5");
 
     private static void quorums(LessonScript script) {
@@ -104,6 +142,10 @@ public final class LessonCatalog {
                         + " calls such a store eventually consistent.");
         script.settle();
         script.step(
+                "Even if R + W > N, a read in the default mode can be old: after a write that is"
+                    + " unfinished or has failed, if another node stood in for an owner, or if a"
+                    + " clock is wrong.");
+        script.step(
                 "Go back to the read, and set R = 1 and W = 1: it returns the old value. And what"
                         + " does R = 3 cost?");
     }
@@ -125,40 +167,54 @@ public final class LessonCatalog {
             Lesson.of("sloppy-quorum", "4.6", LessonSetup.of(5), LessonCatalog::sloppyQuorum)
                     .about(
                             "A node is down, and writes go on",
-                            "Another node takes the write and keeps a hint for the node that is"
-                                    + " down.")
+                            "If too few owners are up, fallback nodes take the write, and hand it"
+                                + " over later.")
                     .live("/?scenario=handoff#scenario-handoff")
                     .without(
                             OptionalStoreFeature.HINTS,
-                            "Without hints, the node keeps its old copy until the nodes compare"
-                                    + " their copies.");
+                            "What if the fallbacks keep no hints?",
+                            "The sloppy write failed too, because only n3 could store it. A failed"
+                                + " write is not undone: the other owners have just got fish from"
+                                + " n3, when they compared their copies.");
 
     private static void sloppyQuorum(LessonScript script) {
         script.step("{owners} own “lunch”. Its value is soup.");
         script.put(1, "soup");
-        script.step("{2} is killed. The other nodes notice this.");
+        script.step(
+                "{2} and {3} are killed, so only one owner is left. The other nodes notice this.");
         script.kill(2);
+        script.kill(3);
         script.run(3_000);
         script.step(
-                "A client writes fish. {4} is next on the ring, so it takes the write instead of"
-                        + " {2}. A quorum that counts such a substitute is a sloppy quorum.");
+                "A client writes fish in strict mode, in which only owners count. A write needs W ="
+                    + " {w} nodes, so {1} refuses it, although three nodes are running.");
+        script.putStrictly(1, "fish");
+        script.step(
+                "{4} and {5} come next on the ring, so they stand in for the dead owners, and the"
+                    + " write succeeds. They are fallbacks. A quorum that counts them is a sloppy"
+                    + " quorum.");
         script.askVisitor(
-                "{2} owns “lunch”, but is down. What happens to a write?",
-                "It fails", "It waits for {2}", "Another node takes it");
-        script.solution("Another node takes it");
+                "The client repeats the write in the default mode, which is called sloppy. What"
+                    + " could keep it from failing?",
+                "Nothing",
+                "Other nodes take the write");
+        script.solution("Other nodes take the write");
         script.deliverHints(false);
         script.put(1, "fish");
         script.step(
-                "{4} stores the write on its disk as a hint for {2}. So there are {n} copies,"
-                        + " although an owner is down.");
-        script.step("{2} is back, but its copy is old.");
+                "Each fallback stores the write on its disk as a hint, which names the owner that"
+                    + " it is for. So there are {n} copies, although two owners are down.");
+        script.step(
+                "{2} and {3} are back, and still have soup. This is the price of a sloppy quorum: a"
+                    + " read that only these two answer returns the old value.");
         script.start(2);
+        script.start(3);
         script.run(200);
         script.step(
-                "{4} notices this, sends the write to {2} and deletes the hint. This is called"
-                        + " hinted handoff.");
+                "The fallbacks notice that the owners are back. Each sends the write to its owner,"
+                    + " and deletes the hint. This first kind of repair is called hinted handoff.");
         script.deliverHints(true);
-        script.await(() -> script.holds(2, "fish") && !script.hasHints());
+        script.await(() -> script.holdAll("fish") && !script.hasHints());
         script.settle();
     }
 
@@ -175,7 +231,10 @@ public final class LessonCatalog {
                     .live("/?scenario=gray-failure#scenario-gray-failure")
                     .without(
                             OptionalStoreFeature.HEARTBEATS,
-                            "Without failure detection, no node notices this.");
+                            "What happens without failure detection?",
+                            "No node noticed the pause or the cut link. So the nodes would keep"
+                                + " sending requests that get no answer, instead of choosing other"
+                                + " nodes at once.");
 
     private static void failureDetection(LessonScript script) {
         script.step(
@@ -218,8 +277,9 @@ public final class LessonCatalog {
                     .live("/?scenario=shopping-cart#scenario-shopping-cart")
                     .without(
                             OptionalStoreFeature.FIRST_ROUND,
-                            "Without the first round of a strict write, Bob's second cake is lost"
-                                    + " too.");
+                            "What if a strict write does not first ask for the newest timestamp?",
+                            "Bob's second cake is lost too, and lunch is pie. Without asking first,"
+                                + " his write got an earlier timestamp than Ann's.");
 
     private static void clock(LessonScript script) {
         script.step(
@@ -277,19 +337,29 @@ public final class LessonCatalog {
                     .live("/?scenario=grow-and-shrink#scenario-grow-and-shrink")
                     .without(
                             OptionalStoreFeature.ANTI_ENTROPY,
-                            "Without anti-entropy, the new node never gets its data.");
+                            "What happens without anti-entropy?",
+                            "n5 is on the ring, but never gets “lunch”, because a new node finds"
+                                + " its data by comparing Merkle trees. So the former owner, n2,"
+                                + " has to keep its copy.");
 
     private static void join(LessonScript script) {
         script.step("Four nodes share the ring. {owners} own “lunch”.");
         script.put(1, "soup");
         script.step(
-                "A fifth node starts and asks to join. The nodes agree on a new ring and pass it on"
+                "The cluster needs a fifth node. Suppose that hash modulo the number of nodes chose"
+                    + " the first owner of a key. Then that owner would now change for "
+                        + percent(RingShares.movedByModulo(4, 5))
+                        + " of all keys.");
+        script.step(
+                "{5} starts and asks to join. The nodes agree on a new ring and pass it on"
                         + " to each other. This is called gossip.");
         script.join();
         script.await(script::hasGrown);
         script.step(
-                "The new node owns parts of its neighbours' ranges and fetches the data in them. No"
-                        + " other data moves, thanks to consistent hashing.");
+                "On the ring, the first owner changes only on the arcs of {5}, for "
+                        + percent(script.shareOfRing(5))
+                        + " of all keys. This is consistent hashing. {5} fetches the keys that it"
+                        + " now owns, and no others move.");
         script.askVisitor(
                 "How much of the stored data has to move?",
                 "All of it",
@@ -317,6 +387,7 @@ public final class LessonCatalog {
 
     public static final List<Lesson> ALL =
             List.of(
+                    WhyCopiesLesson.LESSON,
                     KEYS,
                     QUORUMS,
                     SlowNodeLesson.lesson(),

@@ -123,10 +123,26 @@ final class LessonClient {
     }
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
-        OperationOptions options = options(cluster.spec.r(), mode, null);
-        send(
+        MessageLabel question = new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?");
+        get(at, question, options(cluster.spec.r(), mode, null), answered);
+    }
+
+    /** Reads with {@code r=1}, whatever R the cluster has. */
+    void getOneCopy(SimNode at, Consumer<MessageLabel> answered) {
+        MessageLabel question =
+                new MessageLabel(
+                        MessageLabel.ASK, "? r=1", "what is " + key + "? One copy is enough");
+        get(at, question, options(1, QuorumMode.SLOPPY, null), answered).acceptOneCopy();
+    }
+
+    private RecordedClientHistory.Request get(
+            SimNode at,
+            MessageLabel question,
+            OperationOptions options,
+            Consumer<MessageLabel> answered) {
+        return send(
                 at,
-                new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?"),
+                question,
                 answered,
                 (node, onResult) ->
                         node.coordinator()
@@ -155,7 +171,7 @@ final class LessonClient {
      * Sends a request to a node. The client gives up immediately if the node is down, and after
      * {@link #MAX_WAIT_MILLIS} if it does not answer.
      */
-    private void send(
+    private RecordedClientHistory.Request send(
             SimNode at,
             MessageLabel question,
             Consumer<MessageLabel> answered,
@@ -179,5 +195,6 @@ final class LessonClient {
         cluster.after(
                 node == null ? 0 : MAX_WAIT_MILLIS,
                 () -> onResult.accept(RecordedClientResult.SILENCE));
+        return request;
     }
 }

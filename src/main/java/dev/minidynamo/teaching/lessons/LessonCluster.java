@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.store.coordinator.operation.OperationOptions;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.coordinator.operation.ValueToWrite;
@@ -8,6 +9,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.HiddenKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ring.RingShares;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
@@ -189,6 +191,24 @@ public class LessonCluster {
         return answers;
     }
 
+    /** Returns the share of the ring that the arcs of the node at this position cover. */
+    double shareOfRing(int place) {
+        return RingShares.ofFirstOwner(cluster.ring(cluster.newestRing()), node(place).id);
+    }
+
+    /** Returns the number of keys that the lesson has written. */
+    int keyCount() {
+        return OTHER_KEYS + 1;
+    }
+
+    /** Returns the number of hashes of Merkle trees that the nodes have compared so far. */
+    int hashesCompared() {
+        return recorder.comparisons().stream()
+                .filter(comparison -> comparison.level() <= MerkleTree.LEAF_LEVEL)
+                .mapToInt(comparison -> comparison.mine().size())
+                .sum();
+    }
+
     // ---- time
 
     void run(long millis) {
@@ -299,6 +319,11 @@ public class LessonCluster {
     /** Reads the key, and waits only until the coordinator sends its answer. */
     void get(int at) {
         sendAndWait(onAnswer -> client.get(coordinator(at), QuorumMode.SLOPPY, onAnswer));
+    }
+
+    /** Reads the key with {@code r=1}, and waits only until the coordinator sends its answer. */
+    void getOneCopy(int at) {
+        sendAndWait(onAnswer -> client.getOneCopy(coordinator(at), onAnswer));
     }
 
     /**

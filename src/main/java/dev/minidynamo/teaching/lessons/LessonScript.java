@@ -1,12 +1,10 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
-import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +53,6 @@ public final class LessonScript extends LessonCluster {
                     " thinks ", " does not think ");
 
     private final @Nullable LessonScript baseline;
-    private final int allMarks;
     private final List<Recording.Step> steps = new ArrayList<>();
 
     /** The visible state after each step, in sentences. */
@@ -65,6 +63,9 @@ public final class LessonScript extends LessonCluster {
 
     /** The current step, whose text still contains placeholders. */
     private Recording.@Nullable Step open;
+
+    /** What the steps mark on the ring, unless a step says otherwise. */
+    private int usualMarks;
 
     private String question = "";
     private List<String> choices = List.of();
@@ -78,13 +79,21 @@ public final class LessonScript extends LessonCluster {
             @Nullable LessonScript baseline) {
         super(setup, overrides);
         this.baseline = baseline;
-        allMarks = setup.topics().contains(LessonMessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
+        usualMarks =
+                setup.topics().contains(LessonMessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
-            goOn(overrides, OWN);
+            goOn(overrides, () -> OWN);
         } else if (baseline != null) {
-            goOn(overrides, "");
+            Lesson.Trial trial = lesson.trial();
+            if (trial != null
+                    && overrides.equals(trial.overrides())
+                    && setup.equals(lesson.setup())) {
+                goOn(overrides, trial::conclusion);
+            } else {
+                goOn(overrides, () -> OVER + inTheEnd(baseline.factsOfSteps.getLast()));
+            }
             for (int step = 0; step < factsOfSteps.size(); step++) {
                 steps.set(step, compared(step, baseline));
             }
@@ -129,7 +138,7 @@ public final class LessonScript extends LessonCluster {
 
     /** Begins a step with this text, in which {@link #fillPlaceholders} replaces placeholders. */
     void step(String words) {
-        begin(words, allMarks, false);
+        begin(words, usualMarks, false);
     }
 
     /**
@@ -140,8 +149,13 @@ public final class LessonScript extends LessonCluster {
         begin(words, marks, false);
     }
 
+    /** Leaves the ring out of the picture of all following steps. */
+    void hideRing() {
+        usualMarks = Recording.Step.NO_RING;
+    }
+
     void trees(String words) {
-        begin(words, allMarks, true);
+        begin(words, usualMarks, true);
     }
 
     /** Adds a question to the current step. The page asks it before it shows the step. */
@@ -200,9 +214,8 @@ public final class LessonScript extends LessonCluster {
 
     /**
      * Replaces the placeholders in a text. {1} is the first node in the key's preference list,
-     * {last} the last owner, and {owners} all owners. {n}, {r}, {w} and {r+w} are numbers. {shares}
-     * is the share of the copies on each node, {answer} the last answer to a client, and {peer} the
-     * node whose tree was compared last.
+     * {last} the last owner, and {owners} all owners. {n}, {r}, {w} and {r+w} are numbers. {answer}
+     * is the last answer to a client, and {peer} the node whose tree was compared last.
      */
     private String fillPlaceholders(String words) {
         SimClusterSpec spec = cluster.spec;
@@ -213,7 +226,6 @@ public final class LessonScript extends LessonCluster {
                         .replace("{r}", Integer.toString(spec.r()))
                         .replace("{w}", Integer.toString(spec.w()))
                         .replace("{r+w}", Integer.toString(spec.r() + spec.w()))
-                        .replace("{shares}", shares())
                         .replace("{answer}", answer());
         for (int place = 1; place <= order.size(); place++) {
             filled = filled.replace("{" + place + "}", name(place));
@@ -229,13 +241,6 @@ public final class LessonScript extends LessonCluster {
                 order.stream().limit(owns()).map(i -> SimClusterSpec.id(i).value()).toList();
         String before = String.join(", ", names.subList(0, names.size() - 1));
         return before.isEmpty() ? names.getLast() : before + " and " + names.getLast();
-    }
-
-    private String shares() {
-        Ring ring = SimCluster.ring(cluster.spec.config());
-        return ring.nodes().stream()
-                .map(node -> node + ":\u00a0" + Math.round(100 * ring.ownership(node)) + "\u00a0%")
-                .collect(Collectors.joining(", "));
     }
 
     // ---- comparison with the unchanged lesson
@@ -389,20 +394,21 @@ public final class LessonScript extends LessonCluster {
     /**
      * Adds a step after the end of the lesson. If a visitor has changed something, the nodes
      * continue in this step, and hint delivery and anti-entropy are enabled again.
+     *
+     * @param text makes the text of the step, after the nodes have run
      */
-    private void goOn(LessonRunOverrides overrides, String text) {
+    private void goOn(LessonRunOverrides overrides, Supplier<String> text) {
         maxWaitMillis = null;
         int from = beginEvent();
         if (!overrides.isEmpty()) {
             runToEnd(overrides.endMillis());
         }
-        String all = baseline == null ? text : OVER + inTheEnd(baseline.factsOfSteps.getLast());
         steps.add(
                 new Recording.Step(
-                        all,
+                        text.get(),
                         from,
                         recorder.lastEvent(),
-                        Recording.Step.ALL_MARKS,
+                        usualMarks,
                         false,
                         "",
                         List.of(),

@@ -1,9 +1,11 @@
 package dev.minidynamo.teaching.lessons;
 
+import dev.minidynamo.store.antientropy.merkle.MerkleTree;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The lessons about replicas that differ, and how they become equal again. */
 final class RepairLessons {
@@ -16,18 +18,22 @@ final class RepairLessons {
                     .live("/?scenario=read-repair#scenario-read-repair")
                     .without(
                             OptionalStoreFeature.READ_REPAIR,
-                            "Without read repair, the old copy stays.");
+                            "What happens without read repair?",
+                            "The read returned fish, but n2 kept soup. It got fish only now, when"
+                                + " the nodes compared all their copies. The next lesson shows how"
+                                + " they do that.");
 
     private static void readRepair(LessonScript script) {
         script.step("{owners} store “lunch”. Its value is soup.");
         script.put(1, "soup");
-        script.step("{3} cannot be reached for a moment, and misses a write.");
-        script.deliverHints(false);
-        script.cut(3, true);
-        script.put(1, "fish");
         script.step(
-                "{3} can be reached again, but still has soup. In this lesson the hint for {3} is"
-                        + " deleted, so only a read can repair the copy.");
+                "{3} cannot be reached for a moment, and misses a write. There is no spare node"
+                    + " here, so {1} itself keeps the hint for {3}.");
+        missWrite(script);
+        script.step(
+                "A hint can be lost: it expires in a long outage, or its node runs out of room or"
+                    + " loses its disk. This lesson deletes it. So {3} can be reached again, but"
+                    + " keeps soup.");
         script.cut(3, false);
         script.dropHints(3);
         script.run(1_500);
@@ -38,13 +44,22 @@ final class RepairLessons {
         script.solution("{answer}");
         script.get(1);
         script.step(
-                "{1} has seen that the copy on {3} is old, and sends {3} the new value. This is"
-                        + " called read repair.");
+                "{1} has seen that the copy on {3} is old, and sends {3} the new value. This second"
+                    + " kind of repair is called read repair.");
         script.await(() -> script.holds(3, "fish"));
         script.settle();
         script.step(
-                "So keys that are read often are repaired soon. The next lesson shows how all other"
-                        + " keys are repaired.");
+                "A hint helps only if it survives, and read repair only if somebody reads the key."
+                    + " So a third kind of repair must find all other old copies. The next lesson"
+                    + " shows it.");
+    }
+
+    /** Cuts off the third owner, writes fish, and waits until another node keeps a hint for it. */
+    private static void missWrite(LessonScript script) {
+        script.deliverHints(false);
+        script.cut(3, true);
+        script.put(1, "fish");
+        script.await(script::hasHints);
     }
 
     static final Lesson MERKLE_TREES =
@@ -60,41 +75,79 @@ final class RepairLessons {
                     .live("/?scenario=cold-keys#scenario-cold-keys")
                     .without(
                             OptionalStoreFeature.ANTI_ENTROPY,
-                            "Without anti-entropy, no node finds the difference.");
+                            "What happens without anti-entropy?",
+                            "n2 still has soup. Its hint is lost and nobody reads the key, so"
+                                + " nothing else finds the old copy. Without anti-entropy, the"
+                                + " copies may never become equal.");
 
     private static void merkleTrees(LessonScript script) {
         script.step(
-                "Three nodes store the same keys, but {3} has missed one write. How can it find out"
-                        + " which one?");
+                "{3} has missed a write, the hint is lost, and nobody reads that key. To find the"
+                    + " old copy, the nodes could send each other all their keys, but there can be"
+                    + " millions.");
         script.put(1, "soup");
-        script.deliverHints(false);
-        script.cut(3, true);
-        script.put(1, "fish");
+        missWrite(script);
         script.cut(3, false);
         script.dropHints(3);
         script.run(1_500);
+        script.step(
+                "Instead, each node keeps a Merkle tree. Each hash in it is computed from the"
+                    + " hashes below it. So the top hash, the root, changes if any key on the node"
+                    + " changes.");
         script.trees(
-                "Each node has a tree of hashes of its keys. {3} asks {peer} for its root hash. The"
-                        + " two root hashes differ, so at least one key differs.");
+                "{3} asks {peer} for its root. If the nodes were equal, this one hash would be all"
+                    + " that they compare. But the roots differ, so at least one key differs.");
         script.compare(3);
         script.await(() -> script.comparedUpTo(0));
-        script.trees("Below the root, there are 128 hashes. Only one of them differs.");
+        script.trees(
+                "The ring is cut into small equal ranges. Here, “partition” means such a range, not"
+                    + " a split. The partitions form "
+                        + children(0)
+                        + " groups, and the hash of only one group differs.");
         script.askVisitor(
                 "The roots differ. What should {3} do next?",
                 "Fetch all keys", "Compare the hashes below");
         script.solution("Compare the hashes below");
         script.await(() -> script.comparedUpTo(1));
-        script.trees("{3} continues only below this hash. Again, one of 128 hashes differs.");
+        script.trees(
+                "Where two hashes are equal, so is everything below them. So {3} continues only in"
+                    + " this group. Of its "
+                        + children(1)
+                        + " partitions, one differs.");
         script.await(() -> script.comparedUpTo(2));
-        script.trees("Below this hash, there are four leaves. One of them differs.");
+        script.trees(
+                "A partition is cut into "
+                        + children(2)
+                        + " leaves. The hash of a leaf is computed from its keys and their"
+                        + " versions. One leaf differs.");
         script.await(() -> script.comparedUpTo(3));
         script.trees("{3} asks for the keys of this leaf only. The key that differs is “lunch”!");
         script.await(() -> script.comparedUpTo(4));
         script.step(
-                "{3} fetches this one value. More keys do not need more steps. Nodes compare their"
-                        + " trees all the time, which is called anti-entropy.");
+                "{3} fetches this one value. Nodes compare their trees regularly. This third kind"
+                    + " of repair, anti-entropy, finds every old copy, but usually later than the"
+                    + " other two.");
         script.await(() -> script.holds(3, "fish"));
         script.settle();
+        script.trees(
+                "This run has compared "
+                        + script.hashesCompared()
+                        + " hashes for only "
+                        + script.keyCount()
+                        + " keys, which saves nothing. But with a million keys and one difference,"
+                        + " it takes "
+                        + (1
+                                + IntStream.range(0, MerkleTree.LEAF_LEVEL)
+                                        .map(RepairLessons::children)
+                                        .sum())
+                        + " hashes too, and about "
+                        + 1_000_000 / MerkleTree.LEAVES
+                        + " keys.");
+    }
+
+    /** Returns the number of hashes below each hash of one level of a Merkle tree. */
+    private static int children(int level) {
+        return MerkleTree.width(level + 1) / MerkleTree.width(level);
     }
 
     static final Lesson DELETE =
@@ -112,7 +165,10 @@ final class RepairLessons {
                     .live("/?scenario=tombstone#scenario-tombstone")
                     .without(
                             OptionalStoreFeature.TOMBSTONES,
-                            "Without tombstones, soup comes back.");
+                            "What if a delete just removes the value?",
+                            "The deleted soup is back on all three nodes. Without a tombstone, the"
+                                + " other nodes looked as if they had missed a write, so they were"
+                                + " repaired with the old value.");
 
     private static void delete(LessonScript script) {
         script.step("{owners} store “lunch”. Its value is soup.");
@@ -157,7 +213,9 @@ final class RepairLessons {
                     .live("/?scenario=shopping-cart#scenario-shopping-cart")
                     .without(
                             OptionalStoreFeature.SIBLINGS,
-                            "If only the later write is kept, the milk or the bread is lost.");
+                            "What if only the later write is kept?",
+                            "Ann read only the bread. Her milk was lost when the network worked"
+                                + " again, although her write had succeeded.");
 
     private static void cart(LessonScript script) {
         script.step(
@@ -219,7 +277,9 @@ final class RepairLessons {
                     .live("/?key=cart/ann&value=milk#console")
                     .without(
                             OptionalStoreFeature.SIBLINGS,
-                            "If only the later write is kept, D3 is lost without an error.");
+                            "What if only the later write is kept?",
+                            "D4 replaced D3, although Bob had never seen D3. So Ann's write was"
+                                + " lost without an error, and her last read returned only D4.");
 
     private static void vectorClocks(LessonScript script) {
         script.step(

@@ -44,6 +44,7 @@ public final class RecordedClientHistory {
         private int answer = Recording.NEVER;
         private MessageLabel answerLabel = MessageLabel.SILENCE;
         private long ended;
+        private boolean acceptsOneCopy;
 
         private Request(String client, int node, Key key, MessageLabel requestLabel, int question) {
             this.client = client;
@@ -51,6 +52,11 @@ public final class RecordedClientHistory {
             this.key = key;
             this.requestLabel = requestLabel;
             this.question = question;
+        }
+
+        /** Records that this read has asked for {@code r=1} instead of the cluster's R. */
+        public void acceptOneCopy() {
+            acceptsOneCopy = true;
         }
 
         @Override
@@ -162,13 +168,16 @@ public final class RecordedClientHistory {
                         + before.value()
                         + "”. ";
         return new ClientObservations.Contradiction(
-                before.index, answered.index, broken, what + why(broken));
+                before.index, answered.index, broken, what + why(answered, broken));
     }
 
-    private String why(boolean broken) {
+    private String why(Request answered, boolean broken) {
         if (broken) {
             return "Both requests were strict, so this breaks promise P5: strict requests behave as"
                     + " if there were one copy.";
+        }
+        if (answered.acceptsOneCopy) {
+            return "This is allowed, because the client has asked for only one copy.";
         }
         int together = quorums.r() + quorums.w();
         return together <= quorums.n()

@@ -135,7 +135,7 @@ public record Recording(
      * One step of a lesson: a text, and the events that it describes.
      *
      * @param marks how much is marked on the ring: 0 for nothing, 1 for the key, 2 for the key and
-     *     its first owner, and so on
+     *     its first owner, and so on. With {@link #NO_RING}, the ring is not drawn
      * @param question the question that the viewer answers before the step is shown, with {@code
      *     choices} as possible answers; empty if there is none
      * @param solution the choice that is right
@@ -158,6 +158,9 @@ public record Recording(
 
         /** The value of {@code marks} that marks the key and all its owners. */
         public static final int ALL_MARKS = 99;
+
+        /** The value of {@code marks} that leaves the ring out of the picture. */
+        public static final int NO_RING = -1;
 
         public Step(String text, int from, int to) {
             this(text, from, to, ALL_MARKS, false);

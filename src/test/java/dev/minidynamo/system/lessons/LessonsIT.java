@@ -137,6 +137,32 @@ class LessonsIT {
     }
 
     @Test
+    void theFirstLessonShowsNothingThatItDoesNotExplain() {
+        Page page = open("?lesson=why&step=4");
+        seen(page.locator(".client[data-client=Ann][data-fault=old] .heard")).hasText("soup");
+        seen(page.locator("#verdict")).containsText("has asked for only one copy");
+        seen(page.locator(".band, .order, .hint")).hasCount(0);
+        page.getByText("Legend").click();
+        seen(page.getByText("Each part of the ring")).isHidden();
+
+        Page end = open("?lesson=why&step=9");
+        seen(end.locator(".client[data-client=Ann] .heard")).hasText("fish");
+        seen(end.locator("#verdict")).isHidden();
+    }
+
+    @Test
+    void tryItEndsWithItsConclusionEvenAfterOtherChanges() {
+        Page page = open("?lesson=keys&vnodes=9&step=8");
+        page.locator("#trial button").click();
+        seen(page.locator("#knobs [name=vnodes]")).hasValue("3");
+        seen(page.locator("#count")).hasText("6 of 10");
+        for (int step = 7; step <= 10; step++) {
+            page.locator("#next").click();
+        }
+        seen(page.locator("#sentence")).containsText("two of the three owners are enough");
+    }
+
+    @Test
     void aReadIsOldWhenOneAskedForTooLittle() {
         Page page = open("?lesson=quorums&step=3");
         seen(page.locator("#sentence")).containsText("The read returns fish");
@@ -246,7 +272,7 @@ class LessonsIT {
         page.keyboard().press("ArrowRight"); // which shows what was asked
         seen(page.locator("#next")).isDisabled();
         page.keyboard().press("ArrowRight");
-        seen(page.locator("#count")).hasText("1 of 6");
+        seen(page.locator("#count")).hasText("1 of 7");
         assertThat(page.url()).contains("lesson=sloppy-quorum");
     }
 
@@ -286,7 +312,7 @@ class LessonsIT {
         page.locator("#pins button").first().click();
         seen(page.locator("#told button")).hasCount(3);
         page.locator("#told button").last().click();
-        seen(page.locator("#verdict")).hasText("No contradiction was found between these answers.");
+        seen(page.locator("#verdict")).isHidden();
     }
 
     @Test
@@ -430,7 +456,7 @@ class LessonsIT {
     void aLessonEndsWithThePartThatItIsAboutAndShowsWhatGoesWrongWithoutIt() {
         Page page = open("?lesson=sloppy-quorum&step=6");
         page.locator("#trial button").click();
-        seen(page.locator("#usually")).containsText("takes the write instead of");
+        seen(page.locator("#usually")).containsText("stand in for the dead owners");
         seen(page.locator("#pins")).containsText("Hints");
         page.locator("#change").click();
         for (OptionalStoreFeature part : OptionalStoreFeature.values()) {

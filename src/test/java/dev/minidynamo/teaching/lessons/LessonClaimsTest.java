@@ -1,0 +1,202 @@
+package dev.minidynamo.teaching.lessons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.teaching.SimulationRecordingFactory;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.Recording;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The outcomes and figures in the texts of the lessons are those of the recorded runs. */
+@Execution(ExecutionMode.CONCURRENT)
+class LessonClaimsTest {
+
+    private static Recording run(String query) {
+        Map<String, List<String>> parameters = new HashMap<>();
+        for (String parameter : query.split("&")) {
+            String[] nameAndValue = parameter.split("=", -1);
+            parameters.put(nameAndValue[0], List.of(nameAndValue[1]));
+        }
+        return SimulationRecordingFactory.recording(parameters);
+    }
+
+    private static Recording.Step step(Recording run, String words) {
+        List<Recording.Step> steps =
+                run.steps().stream().filter(step -> plain(step).contains(words)).toList();
+        assertThat(steps).as("the steps that say: " + words).hasSize(1);
+        return steps.getFirst();
+    }
+
+    private static String plain(Recording.Step step) {
+        return step.text().replace('\u00a0', ' ');
+    }
+
+    /** Returns the answers that the clients get, in their order. */
+    private static String answers(Recording run) {
+        return run.told().requests().stream()
+                .map(request -> run.messages().get(request.answer()).label())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Returns the copies and hints of the lesson's key on all nodes at the end of a step. */
+    private static String copies(Recording run, Recording.Step step) {
+        List<String> copies = new ArrayList<>();
+        List<Integer> states = run.events().get(step.to()).states();
+        for (int node = 0; node < states.size(); node++) {
+            RecordedNodeState state = run.states().get(states.get(node));
+            String name = run.nodes().get(node);
+            if (state.copyOf(0) != RecordedNodeState.NOTHING) {
+                copies.add(name + "=" + run.versions().get(state.copyOf(0)).value());
+            }
+            state.hints().forEach(hint -> copies.add(name + ">" + run.nodes().get(hint.target())));
+        }
+        return String.join(" ", copies);
+    }
+
+    /** Returns the percentage of the drawn ring that has the colour of each node. */
+    private static Map<String, Long> drawnShares(Recording run) {
+        List<Recording.Arc> arcs = run.rings().getLast().arcs();
+        Map<String, Double> degrees = new HashMap<>();
+        double start = arcs.getLast().end() - 360;
+        for (Recording.Arc arc : arcs) {
+            degrees.merge(run.nodes().get(arc.node()), arc.end() - start, Double::sum);
+            start = arc.end();
+        }
+        Map<String, Long> shares = new HashMap<>();
+        degrees.forEach((node, sum) -> shares.put(node, Math.round(sum / 3.6)));
+        return shares;
+    }
+
+    @Test
+    void theNodeThatIsCutOffRefusesOrAnswersWithItsOldCopyAndLaterGetsTheWrite() {
+        Recording run = run("lesson=why");
+
+        assertThat(answers(run)).isEqualTo("done soup done no soup fish");
+        assertThat(copies(run, step(run, "CAP theorem"))).isEqualTo("n1=fish n2=fish n3=soup");
+        assertThat(copies(run, step(run, "The split ends"))).isEqualTo("n1=fish n2=fish n3=fish");
+        assertThat(run.steps()).allMatch(step -> step.marks() == Recording.Step.NO_RING);
+        assertThat(run.states()).allMatch(state -> state.hints().isEmpty());
+        assertThat(LessonCatalog.ALL.getFirst().name()).isEqualTo("why");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 16})
+    void theSharesOfTheRingAreThoseOfTheDrawnArcs(int vnodes) {
+        Recording run = run("lesson=keys&vnodes=" + vnodes);
+        List<Map.Entry<String, Long>> shares =
+                drawnShares(run).entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
+
+        assertThat(plain(run.steps().getLast()))
+                .startsWith(
+                        "The arcs of %s cover %d %% of the ring, and those of %s only %d %%."
+                                .formatted(
+                                        shares.getLast().getKey(),
+                                        shares.getLast().getValue(),
+                                        shares.getFirst().getKey(),
+                                        shares.getFirst().getValue()));
+        assertThat(shares.getLast().getValue() - shares.getFirst().getValue() < 10)
+                .as("the shares are nearly even")
+                .isEqualTo(vnodes == 16);
+    }
+
+    @Test
+    void theWriteOfTheSloppyQuorumNeedsItsFallbacks() {
+        Recording run = run("lesson=sloppy-quorum");
+
+        assertThat(answers(run)).isEqualTo("done no done");
+        assertThat(copies(run, step(run, "strict mode"))).isEqualTo("n1=soup n3=soup n5=soup");
+        assertThat(copies(run, step(run, "are back, and still have soup")))
+                .isEqualTo("n1=soup n2>n5 n3=fish n4>n1 n5=soup");
+        assertThat(copies(run, step(run, "hinted handoff"))).isEqualTo("n1=fish n3=fish n5=fish");
+    }
+
+    @Test
+    void aReadThatOnlyTheReturnedOwnersAnswerIsOld() {
+        Recording run = run("lesson=sloppy-quorum&do=3100ms:slow:n5:n3,3200ms:get:n5:lunch");
+
+        assertThat(answers(run)).isEqualTo("done no done soup");
+    }
+
+    @Test
+    void theHintOfTheReadRepairExistsBeforeItIsLost() {
+        Recording run = run("lesson=read-repair");
+
+        assertThat(copies(run, step(run, "keeps the hint")))
+                .isEqualTo("n1=fish n2=soup n3=fish n3>n2");
+        assertThat(copies(run, step(run, "A hint can be lost")))
+                .isEqualTo("n1=fish n2=soup n3=fish");
+    }
+
+    @Test
+    void theMerkleLessonCountsTheHashesThatItShows() {
+        Recording run = run("lesson=merkle-trees");
+
+        assertThat(run.comparisons())
+                .extracting(comparison -> comparison.mine().size())
+                .containsExactly(1, 128, 128, 4, 1);
+        assertThat(plain(run.steps().getLast()))
+                .contains("has compared 261 hashes for only 13 keys")
+                .contains("it takes 261 hashes too, and about 15 keys");
+    }
+
+    @Test
+    @Tag("slow")
+    void aJoinIsComparedWithHashModuloTheNumberOfNodes() {
+        Recording run = run("lesson=join");
+
+        assertThat(plain(step(run, "hash modulo"))).contains("for 80 % of all keys");
+        assertThat(plain(step(run, "consistent hashing")))
+                .contains("arcs of n5, for " + drawnShares(run).get("n5") + " % of all keys");
+    }
+
+    /** The conclusions are fixed texts. When a row changes, read the lesson's conclusion again. */
+    @ParameterizedTest
+    @CsvSource({
+        "keys, done soup, n1=soup n3=soup, n1=soup n3=soup",
+        "quorums, done done fish, n1=fish n3=fish n5=soup, n1=fish n3=fish n5=fish",
+        "sloppy-quorum, done no perhaps, n1=soup n3=fish n5=soup, n1=fish n3=fish n5=fish",
+        "read-repair, done done fish, n1=fish n2=soup n3=fish, n1=fish n2=fish n3=fish",
+        "merkle-trees, done done, n1=fish n2=soup n3=fish, n1=fish n2=soup n3=fish",
+        "delete, done done, n2=soup, n1=soup n2=soup n3=soup",
+        "shopping-cart, done done bread done, 'n1=milk,bread n3=milk,bread n5=milk,bread',"
+            + " 'n1=milk,bread n3=milk,bread n5=milk,bread'",
+        "vector-clocks, done D1 done D2 D2 done done D4 done, n1=D5 n2=D5 n3=D5, n1=D5 n2=D5 n3=D5",
+        "clock, done done done fish no done done done pie, n1=pie n3=pie n5=pie, n1=pie n3=pie"
+            + " n5=pie",
+        "join, done soup, n1=soup n2=soup n3=soup, n1=soup n2=soup n3=soup"
+    })
+    @Tag("slow")
+    void aTrialEndsAsItsConclusionSays(String name, String answers, String before, String after) {
+        Lesson.Trial trial =
+                LessonCatalog.ALL.stream()
+                        .filter(lesson -> lesson.name().equals(name))
+                        .findFirst()
+                        .orElseThrow()
+                        .trial();
+        Recording run = run("lesson=" + name + "&without=" + trial.part() + "&do=" + trial.acts());
+
+        assertThat(answers(run)).isEqualTo(answers);
+        assertThat(copies(run, run.steps().get(run.steps().size() - 2))).isEqualTo(before);
+        assertThat(copies(run, run.steps().getLast())).isEqualTo(after);
+    }
+
+    @Test
+    void aTrialWithOtherSettingsDoesNotClaimTheConclusion() {
+        Recording run = run("lesson=keys&vnodes=9&without=HINTS&do=0ms:kill:n5");
+
+        assertThat(run.steps().getLast().text()).startsWith("The lesson is over");
+    }
+}
