@@ -44,10 +44,11 @@ public enum ReleasedJar {
     /** It ignores the settings in {@code nodes.json} once a node has joined or left. */
     V1_4_0_AT_6AABA1FB("6aaba1fb"),
     /** It starts its nodes with compact object headers. */
-    V1_5_0_AT_7FA5F9E1("7fa5f9e1");
+    V1_5_0_AT_7FA5F9E1("7fa5f9e1"),
+    V1_6_0_AT_CF86BEB5("cf86beb5");
 
     /** The release from which every build upgrades. */
-    public static final ReleasedJar LAST = V1_5_0_AT_7FA5F9E1;
+    public static final ReleasedJar LAST = V1_6_0_AT_CF86BEB5;
 
     private static final Path HERE = Path.of("").toAbsolutePath();
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
