@@ -31,7 +31,7 @@ jobs:
           cache: maven
       # The runner has the other programs that the tests need.
       - if: matrix.part == 'system'
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends libfaketime strace haproxy prometheus
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends libfaketime strace haproxy prometheus zsh
       - run: .ci/run ${{ matrix.part }}
         env:
           THOROUGH: ${{ inputs.thorough }}

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
@@ -51,6 +52,7 @@ public enum ExternalProgram {
     NODE("Node.js (apt install nodejs)", List.of("node"), List.of()),
     CURL("curl (apt install curl)", List.of("curl"), List.of()),
     BASH("Bash (apt install bash)", List.of("bash"), List.of()),
+    ZSH("zsh (apt install zsh)", List.of("zsh"), List.of()),
     JQ("jq (apt install jq)", List.of("jq"), List.of()),
     GIT("Git (apt install git)", List.of("git"), List.of()),
     STRACE("strace (apt install strace)", List.of("strace"), List.of()),
@@ -77,9 +79,12 @@ public enum ExternalProgram {
 
     /** Returns the program's file, or skips the test. */
     public Path require() {
-        return findAll(System.getenv(), Path.of(System.getProperty("user.home")))
-                .findFirst()
-                .orElseGet(() -> missing(description));
+        return find().orElseGet(() -> missing(description));
+    }
+
+    /** Returns the program's file, if it is installed. */
+    public Optional<Path> find() {
+        return findAll(System.getenv(), Path.of(System.getProperty("user.home"))).findFirst();
     }
 
     Stream<Path> findAll(Map<String, String> environment, Path home) {

@@ -30,8 +30,7 @@ import java.util.regex.Pattern;
 class ManualTest {
 
     private static final Pattern COMMAND =
-            Pattern.compile(
-                    "(?m)(?:-jar target/mini-dynamo\\.jar|^mini-dynamo)( [-a-z][^`#'|>\\n]+)");
+            Pattern.compile("-jar target/mini-dynamo\\.jar( [-a-z][^`#'|>\\n]+)");
     private static final Pattern NODES_JSON = Pattern.compile("(?s)```json nodes\n(.*?)```");
 
     private static List<MatchResult> found(Pattern pattern, String page) throws IOException {

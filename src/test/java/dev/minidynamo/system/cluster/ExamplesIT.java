@@ -13,8 +13,9 @@ import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualCommands.Step;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
@@ -34,7 +35,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -62,9 +62,6 @@ class ExamplesIT {
 
     /** A proxy that does not answer; the clients have to ask the node itself. */
     private static final Map<String, String> PROXY = Map.of("http_proxy", "http://127.0.0.1:1");
-
-    /** A command and its output, in which "…" stands for any text. */
-    private static final Pattern PRINTS = Pattern.compile("(.*) # prints: (.*)");
 
     /** On a busy machine, a timeout would send a shopper to the other side of the split. */
     private static final String PATIENT_FETCH =
@@ -297,64 +294,50 @@ class ExamplesIT {
 
     @RepeatedTest(2)
     void theCurlCommandsOfTheCookbookPrintWhatItSays() throws Exception {
-        ExternalProgram.SHELL.require();
-        ExternalProgram.CURL.require();
-        Matcher block =
-                Pattern.compile("(?s)```sh cookbook\n(.*?)```")
+        List<Step> steps = cookbook();
+        String separator = "end-of-output";
+
+        String output =
+                ManualShell.of(cluster)
+                        .withFile("LICENSE")
+                        .paste(
+                                steps.stream()
+                                        .map(step -> step.command() + "\necho " + separator)
+                                        .collect(Collectors.joining("\n")));
+
+        String[] printed = output.split(separator);
+        for (int i = 0; i < steps.size(); i++) {
+            ManualCommands.assertPrinted(steps.get(i), printed[i]);
+        }
+    }
+
+    private static List<Step> cookbook() throws IOException {
+        List<Step> steps =
+                Pattern.compile("(?s)```console cookbook\n(.*?)```")
                         .matcher(
                                 Files.readString(Path.of("docs/api.md"))
-                                        + Files.readString(Path.of("docs/security.md")));
-        int blocks = 0;
-        while (block.find()) {
-            blocks++;
-            String script =
-                    block.group(1)
-                            .replace("# 412 if", "|| true # 412 if")
-                            .replace("http://localhost:9001", cluster.url("n1"))
-                            .replace("http://localhost:9002", cluster.url("n2"));
-            // A command whose output is checked may show an error.
-            String marked =
-                    PRINTS.matcher(script)
-                            .replaceAll("printf '<<'; $1 2>/dev/null || true; printf '>>'");
-            String output =
-                    run(
-                            List.of(
-                                    "/bin/sh",
-                                    "-ec",
-                                    marked.replace("curl ", "curl -sS --fail-with-body ")),
-                            Map.of());
-            Matcher printed = Pattern.compile("(?s)<<(.*?)>>").matcher(output);
-            assertThat(PRINTS.matcher(script).results())
-                    .isNotEmpty()
-                    .allSatisfy(command -> {
-                        assertThat(printed.find()).as(output).isTrue();
-                        assertThat(printed.group(1))
-                                .as(command.group(1))
-                                .matches(
-                                        "(?s)"
-                                                + Pattern.quote(command.group(2))
-                                                        .replace("…", "\\E.*\\Q"));
-                    });
-        }
-        assertThat(blocks).isPositive();
+                                        + Files.readString(Path.of("docs/security.md")))
+                        .results()
+                        .flatMap(block -> ManualCommands.steps(block.group(1)).stream())
+                        .toList();
+        assertThat(steps).hasSizeGreaterThan(20);
+        return steps;
     }
 
     /** A read that has failed leaves its variable empty, and curl would leave the header out. */
     @Test
-    void theCookbookSendsNoRequestWhoseHeaderHasAnEmptyVariable() throws Exception {
-        String shell = ExternalProgram.SHELL.require().toString();
-        assertThat(Files.readAllLines(Path.of("docs/api.md")))
-                .filteredOn(line -> line.matches("curl .*-H \"[^\"]*\\$.*"))
+    void theCookbookSendsNoRequestWhoseHeaderHasAnEmptyVariable(@TempDir Path folder)
+            throws Exception {
+        ManualShell empty = new ManualShell(folder).variable("etag", "").variable("context", "");
+        ManualShell set = new ManualShell(folder).variable("etag", "x").variable("context", "x");
+        assertThat(cookbook())
+                .map(Step::command)
+                .filteredOn(line -> line.matches("curl .*-H \"(?!Authorization)[^\"]*\\$.*"))
                 .isNotEmpty()
                 .allSatisfy(line -> {
-                    String script = "curl() { echo SENT; }; (" + line + "\n) || true";
-                    assertThat(run(List.of(shell, "-c", script), Map.of("etag", "", "context", "")))
-                            .doesNotContain("SENT");
-                    assertThat(
-                                    run(
-                                            List.of(shell, "-c", script),
-                                            Map.of("etag", "x", "context", "x")))
-                            .contains("SENT");
+                    String script = "curl() { echo SENT; }; (" + line + "\n) 2>/dev/null || true";
+                    assertThat(empty.paste(script)).doesNotContain("SENT");
+                    assertThat(set.paste(script)).contains("SENT");
                 });
     }
 
@@ -380,19 +363,9 @@ class ExamplesIT {
     }
 
     private static HttpResponse<String> countVisit() throws Exception {
-        ExternalProgram.SHELL.require();
         ExternalProgram.JQ.require();
-        List<String> program = new ArrayList<>(List.of(RealProcess.java()));
-        program.addAll(ClusterPlan.JVM_FLAGS);
-        program.addAll(RealProcess.unpacked());
-        String script =
-                ManualCommands.block("bash counter")
-                        .replace(
-                                "java -jar target/mini-dynamo.jar",
-                                "'" + String.join("' '", program) + "'");
-        run(
-                List.of(ExternalProgram.BASH.require().toString(), "-c", script),
-                Map.of("MINI_DYNAMO_URL", cluster.url("n2")));
+        // The function's first command fails if the key exists.
+        ManualShell.of(cluster).withJar().paste("set +e\n" + ManualCommands.block("bash counter"));
         return cluster.send("GET", cluster.url("n2") + "/kv/visits?mode=strict&timeout=9000", null);
     }
 

@@ -3,6 +3,7 @@ package dev.minidynamo.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
 
@@ -91,10 +92,10 @@ class GeneratedClientIT {
             Files.copy(
                     Path.of("target/dependency/openapi-generator-cli.jar"),
                     folder.resolve("openapi-generator-cli.jar"));
-            ManualCommands.type(
-                    folder,
-                    ManualCommands.block("sh generate")
-                            .replace("http://localhost:9001", cluster.url("n1")));
+            new ManualShell(folder)
+                    .paste(
+                            ManualCommands.block("sh generate")
+                                    .replace("http://localhost:9001", cluster.url("n1")));
             Files.writeString(folder.resolve("client/src/main/java/Use.java"), PROGRAM);
             String libraries = RealProcess.restClientLibraries();
 

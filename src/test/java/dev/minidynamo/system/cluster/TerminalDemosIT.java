@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualCommands.Step;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
@@ -14,14 +16,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Types the commands of {@code docs/terminal.md} in their order, and checks the output and the log
@@ -31,11 +32,13 @@ import java.util.stream.Stream;
 class TerminalDemosIT {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
+    private static final Pattern POWERSHELL_FORM =
+            Pattern.compile("(?m)^\\| `(.+)` \\| `(.+)` \\|$");
     private static final Pattern START =
-            Pattern.compile("java -jar target/mini-dynamo\\.jar --id=(n\\d)( --\\S+)?");
+            Pattern.compile("java -jar target/mini-dynamo\\.jar --id=(n\\d)( --[\\w=:]+)?");
     private static final Pattern KILL = Pattern.compile("data/(n\\d)/lock");
     private static final Pattern LOG_LINE = Pattern.compile("(n\\d) \\| (.*)");
-    private static final Pattern PORT = Pattern.compile("(?:localhost|127\\.0\\.0\\.1):900(\\d)");
+    private static final Pattern PORT = Pattern.compile("127\\.0\\.0\\.1:900(\\d)");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private RealCluster cluster;
@@ -47,14 +50,14 @@ class TerminalDemosIT {
     void thePageCanBeTypedAlong() throws IOException {
         ExternalProgram.SHELL.require();
         ExternalProgram.CURL.require();
-        List<MatchResult> blocks =
-                BLOCK.matcher(Files.readString(Path.of("docs/terminal.md"))).results().toList();
+        List<MatchResult> blocks = found(BLOCK);
         assertThat(blocks).hasSizeGreaterThan(20);
 
         try (RealCluster started = RealCluster.of(3).start()) {
             cluster = started;
-            assertThat(START.matcher(blocks.getFirst().group(2)).results().map(MatchResult::group))
+            assertThat(blocks.getFirst().group(2).lines())
                     .as("the first block starts this cluster")
+                    .allMatch(START.asMatchPredicate())
                     .map(command -> command.substring(command.indexOf("--id")))
                     .containsExactly("--id=n1", "--id=n2", "--id=n3");
             for (MatchResult block : blocks.subList(1, blocks.size())) {
@@ -67,20 +70,72 @@ class TerminalDemosIT {
         }
     }
 
+    /** Runs one command of the page for each row of its table for PowerShell. */
+    @Test
+    void theFormsForPowerShellWork() throws IOException {
+        ExternalProgram.SHELL.require();
+        ExternalProgram.POWERSHELL.require();
+        try (RealCluster started = RealCluster.of(3).flags("--ae=false").start()) {
+            cluster = started;
+            for (String part : List.of("-d apple", "9002/kv/fruit", "/admin/ae")) {
+                Step step = firstStepWith(part);
+                ManualCommands.assertPrinted(
+                        step, shellFor(step).pasteIntoPowerShell(forPowerShell(step)));
+            }
+            killInPowerShell(firstStepWith("data/n1/lock"));
+            killInPowerShell(firstStepWith("data/n2/lock data/n3/lock"));
+            assertThat(running()).isEmpty();
+        }
+    }
+
+    private void killInPowerShell(Step step) throws IOException {
+        assertThat(shellFor(step).pasteIntoPowerShell(forPowerShell(step))).isEmpty();
+        awaitKilledBy(step.command());
+    }
+
+    /**
+     * Applies the longest row of the table that fits; its rows show n2 where a step may have n1.
+     */
+    private static String forPowerShell(Step step) throws IOException {
+        String node = step.command().contains("data/n1") ? "data/n1" : "data/n2";
+        MatchResult row =
+                found(POWERSHELL_FORM).stream()
+                        .filter(form ->
+                                step.command().startsWith(form.group(1).replace("data/n2", node)))
+                        .max(Comparator.comparing(form -> form.group(1).length()))
+                        .orElseThrow();
+        return row.group(2).replace("data/n2", node).replace("\\|", "|")
+                + step.command().substring(row.group(1).length());
+    }
+
+    private static Step firstStepWith(String part) throws IOException {
+        return found(BLOCK).stream()
+                .filter(block -> block.group(1).equals("console"))
+                .flatMap(block -> ManualCommands.steps(block.group(2)).stream())
+                .filter(step -> step.command().contains(part))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<MatchResult> found(Pattern pattern) throws IOException {
+        return pattern.matcher(Files.readString(Path.of("docs/terminal.md"))).results().toList();
+    }
+
     private void type(String block) throws IOException {
         cluster.ids().forEach(id -> logLengths.put(id, cluster.log(id).length()));
-        for (String step : block.substring("$ ".length()).split("(?m)^\\$ ")) {
-            String[] parts = step.split("\n", 2);
-            String command = parts[0].replaceFirst(" +# .*", "");
-            Matcher start = START.matcher(command);
+        for (Step step : ManualCommands.steps(block)) {
+            // A line that is nothing but these plain words means the same in every shell.
+            Matcher start = START.matcher(step.command());
             if (start.matches()) {
                 start(start.group(1), start.group(2) == null ? "" : start.group(2).strip());
-            } else if (command.startsWith("kill -9 ")) {
-                kill(command);
-            } else if (command.contains("/debug/")) { // changes nothing, so it can be repeated
-                eventually(() -> check(command, parts[1]));
+            } else if (step.command().startsWith("kill -9 ")) {
+                check(step);
+                awaitKilledBy(step.command());
+            } else if (step.command()
+                    .contains("/debug/")) { // changes nothing, so it can be repeated
+                eventually(() -> check(step));
             } else {
-                check(command, parts[1]);
+                check(step);
             }
         }
     }
@@ -101,8 +156,7 @@ class TerminalDemosIT {
         }
     }
 
-    private void kill(String command) throws IOException {
-        shell(command);
+    private void awaitKilledBy(String command) {
         for (MatchResult killed : KILL.matcher(command).results().toList()) {
             assertThat(cluster.process(killed.group(1)).exitStatus()).isEqualTo(128 + 9);
         }
@@ -115,21 +169,16 @@ class TerminalDemosIT {
         return cluster.ids().stream().filter(cluster::alive).toList();
     }
 
-    private void check(String command, String shown) throws IOException {
-        // On a busy machine, a new node can need more than the default timeout.
-        String patient =
-                command.replaceFirst("(/kv/\\w+)\\?", "$1?timeout=30000&")
-                        .replaceFirst("(/kv/\\w+)(?= |$)", "$1?timeout=30000");
-        String output = shell(withPorts(patient).replace("curl ", "curl -sS --noproxy '*' "));
-        assertThat(output.replace("\r", "").strip())
-                .as(command)
-                .matches(pattern(shown.strip(), "(?s:.*?)"));
+    private void check(Step step) throws IOException {
+        ManualCommands.assertPrinted(step, shellFor(step).paste(step.command()));
     }
 
-    private String shell(String command) throws IOException {
-        return RealProcess.run(
-                new ProcessBuilder("/bin/sh", "-ec", command).directory(cluster.folder().toFile()),
-                TIMEOUT);
+    private ManualShell shellFor(Step step) {
+        ManualShell shell = ManualShell.of(cluster);
+        // On a busy machine, a new node can need more than the default timeout.
+        return step.command().contains("/kv/")
+                ? shell.curlOption("url-query = timeout=30000")
+                : shell;
     }
 
     private void awaitLogged(String shown) {
@@ -141,14 +190,10 @@ class TerminalDemosIT {
         eventually(() ->
                 assertThat(cluster.log(id).substring(logLengths.getOrDefault(id, 0)))
                         .as("the log of %s", id)
-                        .containsPattern("(?m)(INFO|WARN) +" + pattern(text, ".*?") + "$"));
-    }
-
-    /** Returns a regular expression for a text of the page, in which "…" stands for any text. */
-    private String pattern(String shown, String anyText) {
-        return Stream.of(withPorts(shown).split("\\s*…\\s*", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(anyText));
+                        .containsPattern(
+                                "(?m)(INFO|WARN) +"
+                                        + ManualCommands.pattern(withPorts(text), ".*?")
+                                        + "$"));
     }
 
     private String withPorts(String text) {

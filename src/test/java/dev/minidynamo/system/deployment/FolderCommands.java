@@ -1,14 +1,13 @@
 package dev.minidynamo.system.deployment;
 
 import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** What an operator does with the folders of a cluster. */
 final class FolderCommands {
@@ -19,24 +18,14 @@ final class FolderCommands {
 
     /** Types a block of the manual; its imports go to n1. */
     static void typeBlock(RealCluster cluster, String mark) throws Exception {
-        ManualCommands.type(
-                cluster.folder(),
-                "export MINI_DYNAMO_URL="
-                        + cluster.url("n1")
-                        + "\n"
-                        + ManualCommands.block("sh " + mark)
-                                .replace("target/mini-dynamo.jar", "'" + RealProcess.jar() + "'"));
+        ManualShell.of(cluster).withJar().paste(ManualCommands.block("sh " + mark));
     }
 
+    /** Types the manual's example for n1 once for each node. */
     static void backUp(RealCluster cluster) throws Exception {
+        ManualShell shell = new ManualShell(cluster.folder()).withFile(COPY_SCRIPT);
         for (String node : cluster.ids()) {
-            ManualCommands.type(
-                    cluster.folder(),
-                    ManualCommands.block("sh backup")
-                            .replace("n1", node)
-                            .replace(
-                                    COPY_SCRIPT,
-                                    "'" + Path.of(COPY_SCRIPT).toAbsolutePath() + "'"));
+            shell.paste(ManualCommands.block("sh backup").replace("n1", node));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RunningProgram;
 
@@ -55,7 +56,8 @@ class RestoreIT {
     /** Empties the folder, as one has to with a mount point. */
     private static void restore(RealCluster cluster, String command) throws Exception {
         cluster.kill("n1");
-        ManualCommands.type(cluster.folder(), "rm -r data/n1/*\n" + command);
+        ManualCommands.type(cluster.folder(), "rm -r data/n1/*");
+        new ManualShell(cluster.folder()).paste(command);
         cluster.restart("n1");
     }
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.system.support.HostedProgram;
 import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ManualShell;
 import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.system.support.RunningProgram;
 
 import org.jspecify.annotations.Nullable;
@@ -52,11 +52,7 @@ class TlsIT {
     static void start() throws Exception {
         folder = RealFolder.create();
         Path tls = folder.path().resolve("tls");
-        shell(
-                ManualCommands.block("sh tls")
-                        .replace(
-                                "deploy/tls.sh",
-                                "'" + Path.of("deploy/tls.sh").toAbsolutePath() + "'"));
+        manualShell().withFile("deploy/tls.sh").paste(ManualCommands.block("sh tls"));
         folder.write(
                 "application.yaml",
                 ManualCommands.block("yaml tls")
@@ -176,11 +172,12 @@ class TlsIT {
     @Test
     void theCommandsOfAClientRun() throws Exception {
         assertThat(put("n1", "hello")).isEqualTo(204);
-        shell(
-                ManualCommands.block("sh tls-client")
-                        .replace("curl ", "curl -sS --fail ")
-                        .replace("localhost:9001", "localhost:" + ports.getFirst())
-                        .replace("target/mini-dynamo.jar", RealProcess.jar().toString()));
+        manualShell()
+                .withJar()
+                .curlOption("fail")
+                .paste(
+                        ManualCommands.block("sh tls-client")
+                                .replace("localhost:9001", "localhost:" + ports.getFirst()));
     }
 
     /**
@@ -250,6 +247,10 @@ class TlsIT {
             request.headers(headers);
         }
         return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static ManualShell manualShell() {
+        return new ManualShell(folder.path()).variable("TLS_PASSWORD", PASSWORD);
     }
 
     private static void shell(String script) throws Exception {

@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the manual tells an operator to type. */
 public final class ManualCommands {
@@ -30,7 +33,37 @@ public final class ManualCommands {
         return block.group(1);
     }
 
-    /** Types it into a shell that knows the Java of the tests. */
+    /** A command of a {@code console} block, without its prompt, and the output shown below it. */
+    public record Step(String command, String output) {}
+
+    /** Splits a {@code console} block at its prompts. */
+    public static List<Step> steps(String block) {
+        assertThat(block).startsWith("$ ");
+        return Stream.of(block.split("(?m)^\\$ "))
+                .skip(1)
+                .map(step -> step.split("\n", 2))
+                .map(parts -> new Step(parts[0], parts[1].strip()))
+                .toList();
+    }
+
+    /** Returns a regular expression for a text of the manual, in which "…" stands for any text. */
+    public static String pattern(String shown, String anyText) {
+        return Stream.of(shown.split("\\s*…\\s*", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(anyText));
+    }
+
+    /** Asserts that a command has printed what the manual shows. */
+    public static void assertPrinted(Step step, String printed) {
+        assertThat(printed.replace("\r", "").strip())
+                .as(step.command())
+                .matches(pattern(step.output(), "(?s:.*?)"));
+    }
+
+    /**
+     * Runs a test's own script in a shell that knows the Java of the tests. The commands of the
+     * manual belong into a {@link ManualShell}.
+     */
     public static void type(Path where, String script) throws Exception {
         ExternalProgram.SHELL.require();
         if (script.contains("curl ")) {
