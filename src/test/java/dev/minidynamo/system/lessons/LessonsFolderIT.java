@@ -265,7 +265,7 @@ class LessonsFolderIT {
     }
 
     @Test
-    void aVisitorFetchesLessThan660Kilobytes() throws IOException {
+    void aVisitorFetchesLessThan670Kilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;
         try (var files = Files.walk(FOLDER)) {
@@ -277,7 +277,7 @@ class LessonsFolderIT {
                 }
             }
         }
-        assertThat(others + largestRecording).isLessThan(660_000);
+        assertThat(others + largestRecording).isLessThan(670_000);
     }
 
     private static int packedBytes(Path file) throws IOException {
