@@ -97,8 +97,11 @@ class DashboardFirstStepsIT extends DashboardFixture {
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);
         assertThat(violations(page)).isEmpty();
 
+        seen(page.locator("#first-lesson")).isVisible();
+        seen(page.locator("#first-lesson")).hasAttribute("href", "simulate?lesson=why");
         page.locator("#traffic").click();
         seen(page.locator("[data-step=traffic][data-done]")).isVisible();
+        seen(page.locator("#first-lesson")).isHidden();
         page.getByLabel("Kill n3").click();
         seen(page.locator("[data-step=kill][data-done]")).hasText("Kill n3");
         seen(page.locator("#last-events").getByText("was killed")).isInViewport();
