@@ -4,7 +4,6 @@ import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.LocalCopiesReport.Change;
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
@@ -69,13 +68,11 @@ public record BigScreen(
         if (key == null) {
             return withoutKey(
                     cluster,
-                    null,
                     "Put a value or switch on Traffic, and this screen follows a key.",
                     node -> card(node, List.of(), recentlyLoaded(cluster, node)));
         }
         return withKey(
                 cluster,
-                null,
                 key,
                 chosen != null,
                 history.about(key),
@@ -84,36 +81,35 @@ public record BigScreen(
 
     /** Returns the screen beside a scenario, which shows only what the scenario is about. */
     static BigScreen of(ClusterSnapshot cluster, ScenarioStory story) {
-        ExplainedCut cut = story.display().cut();
         Key key = story.followedKey();
         return switch (story.display().focus()) {
             case LAST_KEY ->
                     key == null
-                            ? withoutKey(cluster, cut, "", node -> card(node, List.of(), ""))
-                            : withKey(cluster, cut, key, true, List.of(), _ -> "");
-            case ALL_KEYS -> withKeys(cluster, cut, story.keys());
-            case LOGS -> withoutKey(cluster, cut, "", node -> logCard(cluster, node, ""));
+                            ? withoutKey(cluster, "", node -> card(node, List.of(), ""))
+                            : withKey(
+                                    cluster,
+                                    key,
+                                    true,
+                                    List.of(),
+                                    node -> story.display().loadedBy(node.id()));
+            case ALL_KEYS -> withKeys(cluster, story.keys());
+            case LOGS -> withoutKey(cluster, "", node -> logCard(cluster, node, ""));
             case STARTS ->
-                    withoutKey(
-                            cluster,
-                            cut,
-                            "",
-                            node -> logCard(cluster, node, loaded(cluster, node)));
+                    withoutKey(cluster, "", node -> logCard(cluster, node, loaded(cluster, node)));
         };
     }
 
     private static BigScreen withKey(
             ClusterSnapshot cluster,
-            @Nullable ExplainedCut cut,
             Key key,
             boolean chosen,
             List<ConsoleAnswer> answers,
             Function<NodeSnapshot, String> loaded) {
-        NetworkSplit split = drawnSplit(cluster, cut);
+        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
         KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
         return new BigScreen(
-                new ClusterHeadline(cluster, cut).brief(),
+                new ClusterHeadline(cluster).brief(),
                 new KeyHeadline(row.label(), copies, split).text(),
                 row,
                 chosen,
@@ -126,39 +122,27 @@ public record BigScreen(
     }
 
     /** To make room for several keys, the cards leave out hints and repairs. */
-    private static BigScreen withKeys(
-            ClusterSnapshot cluster, @Nullable ExplainedCut cut, List<Key> keys) {
+    private static BigScreen withKeys(ClusterSnapshot cluster, List<Key> keys) {
         List<KeyRow> rows =
                 keys.stream()
                         .map(key -> cluster.copies().compare(key, cluster.ring()))
                         .map(copies -> KeyCopiesTable.row(cluster, copies, List.of()))
                         .toList();
-        return withoutKey(cluster, cut, "", node -> card(node, labelledKeys(node, rows), ""));
+        return withoutKey(cluster, "", node -> card(node, labelledKeys(node, rows), ""));
     }
 
     /** Returns a screen that follows no single key, with {@code advice} below its headline. */
     private static BigScreen withoutKey(
-            ClusterSnapshot cluster,
-            @Nullable ExplainedCut cut,
-            String advice,
-            Function<NodeSnapshot, NodeCard> card) {
-        NetworkSplit split = drawnSplit(cluster, cut);
+            ClusterSnapshot cluster, String advice, Function<NodeSnapshot, NodeCard> card) {
+        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
         return new BigScreen(
-                new ClusterHeadline(cluster, cut).brief(),
+                new ClusterHeadline(cluster).brief(),
                 advice,
                 null,
                 false,
                 split != null,
                 sides(cluster, split, card),
                 List.of());
-    }
-
-    /** The cards do not move for a cut that the headline explains. */
-    private static @Nullable NetworkSplit drawnSplit(
-            ClusterSnapshot cluster, @Nullable ExplainedCut cut) {
-        return NetworkSplit.of(cluster)
-                .filter(split -> cut == null || !cut.explains(split, cluster))
-                .orElse(null);
     }
 
     private static List<List<NodeCard>> sides(

@@ -14,21 +14,16 @@ import java.util.Objects;
  * A node's log on its card, as a bar. The bars of all nodes have the same scale, on which the
  * longest log has 100 percent.
  *
- * @param keys such as "300 keys"; empty if the node does not answer
  * @param snapshotPercent the part of the log that a snapshot covers
  * @param replayPercent the part after it, which a start replays
  * @param records describes both parts; empty if the node has not reported its log
  */
-public record LogCard(String keys, long snapshotPercent, long replayPercent, String records) {
+public record LogCard(long snapshotPercent, long replayPercent, String records) {
 
     static LogCard of(ClusterSnapshot cluster, NodeSnapshot node) {
-        String keys =
-                node.answering()
-                        ? DisplayFormat.count(node.report().store().liveKeys(), "key")
-                        : "";
         LogSpaceMap log = logOf(cluster, node);
         if (log == null) {
-            return new LogCard(keys, 0, 0, "");
+            return new LogCard(0, 0, "");
         }
         long longest =
                 cluster.nodes().stream()
@@ -42,7 +37,6 @@ public record LogCard(String keys, long snapshotPercent, long replayPercent, Str
         String records =
                 (node.answering() ? "" : "at least ") + DisplayFormat.count(toReplay, "record");
         return new LogCard(
-                keys,
                 100 * Math.max(0, log.records() - toReplay) / longest,
                 Math.ceilDiv(100 * toReplay, longest),
                 records + (hasSnapshot ? " after its snapshot" : " in its log"));

@@ -3,14 +3,11 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeStart;
 import dev.minidynamo.dashboard.lag.NodeLag;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,18 +15,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The headline of the page: what is wrong, whether writes go on, and who keeps hints.
- *
- * @param cut a cut that a running scenario explains, if there is one
- */
-public record ClusterHeadline(ClusterSnapshot snapshot, @Nullable ExplainedCut cut) {
+/** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
+public record ClusterHeadline(ClusterSnapshot snapshot) {
 
-    public ClusterHeadline(ClusterSnapshot snapshot) {
-        this(snapshot, null);
-    }
-
-    public String text() {
+    String text() {
         return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
     }
 
@@ -87,11 +76,11 @@ public record ClusterHeadline(ClusterSnapshot snapshot, @Nullable ExplainedCut c
 
     private String writesGoOn() {
         boolean allRun = snapshot.running().count() == snapshot.nodes().size();
-        return allRun
-                        && NetworkSplit.of(snapshot)
-                                .filter(split -> explain(split).isEmpty())
-                                .isPresent()
-                ? "each side takes sloppy writes"
+        if (allRun && NetworkSplit.of(snapshot).isPresent()) {
+            return "each side takes sloppy writes";
+        }
+        return snapshot.availability().spareForStrictRequests() < 0
+                ? "sloppy writes go on"
                 : "writes go on";
     }
 
@@ -103,10 +92,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot, @Nullable ExplainedCut c
     private List<String> faults(Function<NetworkSplit, String> splitText) {
         List<String> faults = new ArrayList<>();
         Optional<NetworkSplit> split = NetworkSplit.of(snapshot);
-        Optional<String> explained = split.flatMap(this::explain);
-        if (explained.isEmpty()) {
-            split.map(splitText).ifPresent(faults::add);
-        }
+        split.map(splitText).ifPresent(faults::add);
         for (NodeCondition condition : NodeCondition.values()) {
             if (condition != NodeCondition.UP
                     && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
@@ -140,14 +126,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot, @Nullable ExplainedCut c
                                 + " to catch up");
             }
         }
-        explained.ifPresent(faults::add);
         return faults;
-    }
-
-    private Optional<String> explain(NetworkSplit split) {
-        return cut != null && cut.explains(split, snapshot)
-                ? Optional.of(cut.describe(split))
-                : Optional.empty();
     }
 
     private static void addClause(List<String> faults, List<String> nodes, String phrase) {

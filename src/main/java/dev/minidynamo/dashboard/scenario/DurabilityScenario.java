@@ -52,7 +52,7 @@ final class DurabilityScenario implements Scenario.Script {
                         KEYS,
                         nodes[0],
                         "Each owner appends every write to the write-ahead log on its disk, as one"
-                                + " record."),
+                            + " record after any that the log already has."),
                 new ScenarioStep(
                         "Take a snapshot on " + nodes[0],
                         "The snapshot saves the result of the log so far. At its next start, "
@@ -74,8 +74,8 @@ final class DurabilityScenario implements Scenario.Script {
                         this::start),
                 new ScenarioStep(
                         "Read every acknowledged write",
-                        "Each value is compared with what was written. The nodes can have a few"
-                                + " more keys: writes that were stored, but not yet acknowledged.",
+                        "No acknowledged write is lost. A write that was cut off may be stored or"
+                            + " not, because its client was promised nothing.",
                         this::readAll));
     }
 
@@ -117,8 +117,11 @@ final class DurabilityScenario implements Scenario.Script {
             writing.set(false);
             clients.close();
         }
-        keys.showRequests(
-                "Put more keys until the nodes die", acknowledged.size() + " acknowledged");
+        keys.showRequests("Put " + tried + " more keys", acknowledged.size() + " acknowledged");
+        int cutOff = tried.get() - acknowledged.size();
+        if (cutOff > 0) {
+            keys.showFailedRequests("The other " + cutOff + " of them", "cut off by the kill");
+        }
         operations.evidence(
                 acknowledged.size() + " of " + tried + " writes were acknowledged before the kill");
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** A node joins under load and leaves again (Dynamo §4.9, §6.2). */
 final class GrowAndShrinkScenario implements Scenario.Script {
@@ -38,7 +39,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
     @Override
     public List<ScenarioStep> steps() {
         return List.of(
-                keys.firstStep(KEYS, staying.getFirst()),
+                keys.firstStep(chooseKeys(), staying.getFirst(), ScenarioKeySet.COPIES_APPEAR),
                 new ScenarioStep(
                         "Add a node while a client reads and writes",
                         "A new node appears. Each key that it takes over leaves one other node,"
@@ -52,6 +53,17 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                         "Stop the client, and check its requests",
                         "No request has failed while the keys moved.",
                         this::checkLoad));
+    }
+
+    /** The big screen shows only the first key, so the new node has to take that one over. */
+    private List<Integer> chooseKeys() {
+        int first =
+                cluster.nextNode()
+                        .flatMap(node ->
+                                keys.ownedBy(1, cluster.ringWith(node), List.of(new NodeId(node))))
+                        .map(List::getFirst)
+                        .orElse(0);
+        return IntStream.range(first, first + KEYS).boxed().toList();
     }
 
     private void grow() throws InterruptedException {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -140,6 +141,11 @@ final class RunningCluster implements ScenarioCluster {
     }
 
     @Override
+    public Write writeSloppily(String coordinator, String key, String value) {
+        return client.writeSloppily(coordinator, key, value);
+    }
+
+    @Override
     public List<KeyReplicasReport.Replica> inspect(String coordinator, String key) {
         return client.inspect(coordinator, key);
     }
@@ -151,12 +157,11 @@ final class RunningCluster implements ScenarioCluster {
     }
 
     @Override
-    public boolean canAddNodes() {
+    public Optional<String> nextNode() {
         try {
-            String _ = control.nextName();
-            return true;
+            return Optional.of(control.nextName());
         } catch (ControlException runByAgents) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -183,7 +188,7 @@ final class RunningCluster implements ScenarioCluster {
     public void heal(Consumer<String> evidence) throws InterruptedException {
         settings.clear();
         List<String> _ = control.endFaults();
-        await("every node to be up", () -> areUp(nodes()));
+        await("every node to be up", () -> nodes().stream().allMatch(this::isUp));
         retry(control::endFaults);
         evidence.accept("all " + nodes().size() + " nodes are up, and no fault is left");
         if (nodes().contains(addedNode)) {

@@ -11,15 +11,17 @@ import java.util.function.Function;
  * @param promises the numbers of the promises that it shows, such as P7; {@code docs/promises.md}
  *     explains them
  * @param seconds roughly how long a run takes with the page's pauses of five seconds
+ * @param lesson the name of the lesson that explains it
  * @param script creates the script of one run
  */
-@JsonIgnoreProperties({"script", "seconds"})
+@JsonIgnoreProperties({"script", "seconds", "lesson"})
 record Scenario(
         String name,
         String title,
         String proves,
         List<String> promises,
         int seconds,
+        String lesson,
         Function<ScenarioOperations, Script> script) {
 
     /** The steps of one run, and what they have measured. The cluster is healed afterwards. */

@@ -16,6 +16,7 @@ final class ScenarioCatalog {
                                     + " is paused. Reading a key repairs its copy on the replica.",
                             List.of("P4"),
                             35,
+                            "read-repair",
                             operations -> new MissedWritesScenario(operations, Repair.READS)),
                     new Scenario(
                             "shopping-cart",
@@ -25,6 +26,7 @@ final class ScenarioCatalog {
                                     + " merges them. An ordinary key loses one write.",
                             List.of("P14"),
                             40,
+                            "shopping-cart",
                             ShoppingCartScenario::new),
                     new Scenario(
                             "last-seat",
@@ -34,6 +36,7 @@ final class ScenarioCatalog {
                                 + " does.",
                             List.of("P18"),
                             45,
+                            "last-seat",
                             LastSeatScenario::new),
                     new Scenario(
                             "quorum-loss",
@@ -43,6 +46,7 @@ final class ScenarioCatalog {
                                     + " nodes are back.",
                             List.of("P2", "P3"),
                             40,
+                            "quorums",
                             QuorumLossScenario::new),
                     new Scenario(
                             "cold-keys",
@@ -52,16 +56,17 @@ final class ScenarioCatalog {
                                 + " them.",
                             List.of("P4"),
                             40,
+                            "merkle-trees",
                             operations ->
                                     new MissedWritesScenario(operations, Repair.ANTI_ENTROPY)),
                     new Scenario(
                             "gray-failure",
                             "Gray failure",
-                            "The other nodes stop waiting for a paused node within seconds, and"
-                                    + " their latency stays below twice its usual value. The node"
-                                    + " catches up when it is resumed.",
+                            "The other nodes stop waiting for a paused node within seconds, so"
+                                + " writes stay fast. The node catches up when it is resumed.",
                             List.of("P4", "P12"),
                             40,
+                            "failure-detection",
                             GrayFailureScenario::new),
                     new Scenario(
                             "tombstone",
@@ -71,6 +76,7 @@ final class ScenarioCatalog {
                                     + " them: the keys stay deleted.",
                             List.of("P4", "P7"),
                             45,
+                            "delete",
                             TombstoneScenario::new),
                     new Scenario(
                             "durability",
@@ -80,6 +86,7 @@ final class ScenarioCatalog {
                                 + " replay of the log.",
                             List.of("P1", "P2"),
                             50,
+                            "quorums",
                             DurabilityScenario::new),
                     new Scenario(
                             "grow-and-shrink",
@@ -89,15 +96,17 @@ final class ScenarioCatalog {
                                     + " nodes.",
                             List.of("P1", "P3", "P4"),
                             60,
+                            "join",
                             GrowAndShrinkScenario::new),
                     new Scenario(
                             "handoff",
                             "Sloppy quorum and hinted handoff",
-                            "Writes succeed while an owner is down. A fallback keeps them as hints"
-                                + " on its disk, which survive a kill, and delivers them when the"
-                                + " owner is back.",
+                            "Too few owners of a key are up, so a strict write is refused. A sloppy"
+                                    + " write succeeds, because a fallback keeps it as a hint, and"
+                                    + " delivers it when the owner is back.",
                             List.of("P2", "P3", "P4"),
                             75,
+                            "sloppy-quorum",
                             HandoffScenario::new));
 
     private ScenarioCatalog() {}

@@ -44,6 +44,7 @@ final class ScenarioClient {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private static final KeyQuery STRICT = KeyQuery.NONE.mode("strict");
+    private static final KeyQuery SLOPPY = KeyQuery.NONE.mode("sloppy");
 
     private final ProcessSupervisor supervisor;
     private final NodeClient http;
@@ -112,6 +113,10 @@ final class ScenarioClient {
     Write writeStrictly(
             String coordinator, String key, String value, @Nullable ConditionHeader condition) {
         return write(coordinator, key, value, "", STRICT, condition);
+    }
+
+    Write writeSloppily(String coordinator, String key, String value) {
+        return write(coordinator, key, value, "", SLOPPY, null);
     }
 
     private Write write(

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -90,7 +91,8 @@ interface ScenarioCluster {
      */
     Map<String, NodeStart> starts();
 
-    boolean canAddNodes();
+    /** Returns the name that {@link #join} would use; nothing if the dashboard cannot add nodes. */
+    Optional<String> nextNode();
 
     /** Adds a node, which {@link #heal} removes again, and returns its name. */
     String join();
@@ -116,15 +118,15 @@ interface ScenarioCluster {
     Write writeStrictly(
             String coordinator, String key, String value, @Nullable ConditionHeader condition);
 
+    /** Writes in the sloppy mode, even if the nodes have another default. */
+    Write writeSloppily(String coordinator, String key, String value);
+
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
     List<KeyReplicasReport.Replica> inspect(String coordinator, String key);
 
     // ---- faults and temporary settings
 
-    /**
-     * Cuts all links of a node. This also works while the node is not running, because the nodes at
-     * the other ends block the messages.
-     */
+    /** Cuts all links of a node. */
     void cutOff(String node);
 
     void clearLinkFaults() throws InterruptedException;
@@ -164,6 +166,13 @@ interface ScenarioCluster {
         return ring().members().config();
     }
 
+    /** Returns the ring as it will be once a node has joined. An address does not affect it. */
+    default Ring ringWith(String node) {
+        return new Ring(
+                ring().members()
+                        .with(new ClusterConfig.Member(new NodeId(node), node + ":1", "", null)));
+    }
+
     default List<String> nodes() {
         return ring().nodes().stream().map(NodeId::value).toList();
     }
@@ -199,8 +208,8 @@ interface ScenarioCluster {
                 .getKey();
     }
 
-    default boolean areUp(List<String> nodes) {
-        return nodes.stream().allMatch(node -> node(node).view().state() == ProcessState.UP);
+    default boolean isUp(String node) {
+        return node(node).view().state() == ProcessState.UP;
     }
 
     /**

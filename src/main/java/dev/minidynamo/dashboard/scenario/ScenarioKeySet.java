@@ -5,8 +5,7 @@ import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;
-
-import org.jspecify.annotations.Nullable;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,12 +29,12 @@ final class ScenarioKeySet {
     static final int OF_ONE_NODE = 30;
 
     /** As many rows as fit on a low screen, with the counts and hints below them. */
-    private static final int SHOWN = 5;
+    static final int SHOWN = 5;
 
     /** Ends the search on a ring in which hardly any key has the wanted owners. */
     private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
 
-    private static final String COPIES_APPEAR = "Each owner gets a copy. Green values are current.";
+    static final String COPIES_APPEAR = "Each owner gets a copy. Green values are current.";
 
     /** Which of its two values a key gets. */
     enum Word {
@@ -91,19 +92,18 @@ final class ScenarioKeySet {
     }
 
     /** Returns a step that writes keys with any owners. */
-    ScenarioStep firstStep(int count, String coordinator) {
-        return firstStep(count, coordinator, COPIES_APPEAR);
-    }
-
     ScenarioStep firstStep(int count, String coordinator, String watch) {
-        return firstStep(
-                "Write " + count + " keys",
-                watch,
-                () -> IntStream.range(0, count).boxed().toList(),
-                coordinator);
+        return firstStep(IntStream.range(0, count).boxed().toList(), coordinator, watch);
     }
 
-    /** Returns a step that writes keys which one node owns, and which have the same fallback. */
+    /**
+     * Returns a step that writes the keys with these numbers, such as one of the {@link #groups}.
+     */
+    ScenarioStep firstStep(List<Integer> chosen, String coordinator, String watch) {
+        return firstStep("Write " + chosen.size() + " keys", watch, () -> chosen, coordinator);
+    }
+
+    /** Returns a step that writes keys which one node owns. */
     ScenarioStep firstStep(String owner, String coordinator) {
         return firstStep(
                 "Write " + OF_ONE_NODE + " keys that have a copy on " + owner,
@@ -138,27 +138,37 @@ final class ScenarioKeySet {
      * two roles.
      */
     private List<Integer> ownedBy(String owner, String coordinator) {
-        return ownedBy(List.of(new NodeId(owner), new NodeId(coordinator)))
-                .or(() -> ownedBy(List.of(new NodeId(owner))))
+        return ownedBy(
+                        OF_ONE_NODE,
+                        cluster.ring(),
+                        List.of(new NodeId(owner), new NodeId(coordinator)))
+                .or(() -> ownedBy(OF_ONE_NODE, cluster.ring(), List.of(new NodeId(owner))))
                 .orElseThrow(() ->
                         new ScenarioFailedException(
                                 owner + " is a replica of too few keys for this scenario."));
     }
 
-    private Optional<List<Integer>> ownedBy(List<NodeId> wanted) {
-        Map<List<NodeId>, List<Integer>> byFallback = new HashMap<>();
+    /** Returns the numbers of {@code size} keys that all of these nodes own on a ring. */
+    Optional<List<Integer>> ownedBy(int size, Ring ring, List<NodeId> wanted) {
+        return Optional.ofNullable(
+                groups(size, ring, nodes -> nodes.owners().containsAll(wanted)).get(true));
+    }
+
+    /**
+     * Groups keys by a property of their preference lists, and returns the numbers of {@code size}
+     * keys for each value of the property. Leaves out the values that too few keys have.
+     */
+    <T> Map<T, List<Integer>> groups(int size, Ring ring, Function<PreferenceList, T> property) {
+        Map<T, List<Integer>> groups = new HashMap<>();
         for (int number = 0; number < MAX_CANDIDATES; number++) {
-            PreferenceList preferenceList = preferenceList(cluster, key(number));
-            if (preferenceList.owners().containsAll(wanted)) {
-                List<NodeId> fallback = preferenceList.fallbacks().stream().limit(1).toList();
-                List<Integer> owned = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
-                owned.add(number);
-                if (owned.size() == OF_ONE_NODE) {
-                    return Optional.of(owned);
-                }
+            T value = property.apply(ring.preferenceList(Key.utf8(key(number))));
+            List<Integer> group = groups.computeIfAbsent(value, _ -> new ArrayList<>());
+            if (group.size() < size) {
+                group.add(number);
             }
         }
-        return Optional.empty();
+        groups.values().removeIf(group -> group.size() < size);
+        return groups;
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
@@ -180,41 +190,80 @@ final class ScenarioKeySet {
 
     /** Writes every key through one node; fails if a write is not acknowledged. */
     void put(String coordinator, Word word) {
-        write(coordinator, word, "write");
+        write(
+                coordinator,
+                "write",
+                (key, number) -> cluster.write(coordinator, key, word(number, word)));
+        showRequests(describePuts(coordinator, word), "all stored");
+    }
+
+    /**
+     * Like {@link #put}, but in sloppy mode. The response appears beside that of the strict mode.
+     */
+    void putSloppily(String coordinator, Word word, String why) {
+        write(
+                coordinator,
+                "write",
+                (key, number) -> cluster.writeSloppily(coordinator, key, word(number, word)));
+        operations.show(
+                ScenarioExchange.success(
+                                first(), describePuts(coordinator, word) + " (sloppy)", "stored")
+                        .compared(why, List.of()));
+    }
+
+    /** Tries a strict write of every key; fails unless each one is refused and stored nowhere. */
+    void checkStrictPutsRefused(String coordinator, Word word, String why) {
+        numbers.forEach((key, number) -> {
+            Write write = cluster.writeStrictly(coordinator, key, word(number, word), null);
+            operations.check(
+                    write.rejected(), write.describe(key) + " It should have been rejected.");
+        });
+        operations.show(
+                ScenarioExchange.failure(
+                                first(),
+                                describePuts(coordinator, word) + " (strict)",
+                                "refused",
+                                "")
+                        .compared(why, List.of()));
+        operations.evidence(numbers.size() + " writes were refused, and nothing was stored");
+    }
+
+    private String describePuts(String coordinator, Word word) {
+        return "Put %d %s through %s"
+                .formatted(numbers.size(), word == Word.FIRST ? "keys" : "new values", coordinator);
     }
 
     void delete(String coordinator) {
-        write(coordinator, null, "delete");
+        write(coordinator, "delete", (key, _) -> cluster.write(coordinator, key, null));
+        showRequests("Delete " + numbers.size() + " keys through " + coordinator, "all deleted");
     }
 
-    private void write(String coordinator, @Nullable Word word, String operation) {
+    /** {@code request} sends the write of a key, and gets the key and its number. */
+    private void write(
+            String coordinator, String operation, BiFunction<String, Integer, Write> request) {
         numbers.forEach((key, number) -> {
-            Write write = cluster.write(coordinator, key, word == null ? null : word(number, word));
+            Write write = request.apply(key, number);
             operations.checkStored(key, write);
             versions.put(key, write.version());
         });
-        String requests =
-                switch (word) {
-                    case null -> "Delete " + numbers.size() + " keys";
-                    case FIRST -> "Put " + numbers.size() + " keys";
-                    case SECOND -> "Put " + numbers.size() + " new values";
-                };
-        showRequests(
-                requests + " through " + coordinator, word == null ? "all deleted" : "all stored");
         operations.evidence(
                 DisplayFormat.count(numbers.size(), operation)
                         + " succeeded through "
                         + coordinator);
     }
 
-    /** Shows many successful requests as one line beside the copies. */
-    void showRequests(String requests, String outcome) {
-        operations.show(ScenarioExchange.success(all().iterator().next(), requests, outcome));
+    private String first() {
+        return all().iterator().next();
     }
 
-    /** Shows many requests as one line, whose outcome fails the scenario. */
+    /** Shows many successful requests as one line beside the copies. */
+    void showRequests(String requests, String outcome) {
+        operations.show(ScenarioExchange.success(first(), requests, outcome));
+    }
+
+    /** Shows many requests as one line, whose outcome is a failure. */
     void showFailedRequests(String requests, String outcome) {
-        operations.show(ScenarioExchange.failure(all().iterator().next(), requests, outcome, ""));
+        operations.show(ScenarioExchange.failure(first(), requests, outcome, ""));
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.api.ScenarioKeyNames;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.cluster.ExplainedCut;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Read;
 import dev.minidynamo.dashboard.scenario.ScenarioCluster.Write;
 import dev.minidynamo.process.ControlException;
@@ -11,7 +10,9 @@ import dev.minidynamo.process.NodeProcessView;
 import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -86,10 +87,9 @@ final class ScenarioOperations {
         log.changeDisplay(display -> display.withFocus(focus));
     }
 
-    /** Cuts a node off, and lets the headline give the purpose instead of announcing a split. */
-    void cutOff(String node, String purpose) {
-        log.changeDisplay(display -> display.withCut(new ExplainedCut(node, purpose)));
-        cluster.cutOff(node);
+    /** Lets the cards of the big screen say what some nodes have loaded at their start. */
+    void showOnCards(Map<String, String> loaded) {
+        log.changeDisplay(display -> display.withLoaded(loaded));
     }
 
     /** Lets the replay of the run open at the last fault so far, and not at a later one. */
@@ -178,12 +178,23 @@ final class ScenarioOperations {
                         + (nodes.length == 1 ? " is down" : " are down"));
     }
 
+    /** Each node gets the temporary settings as soon as it is up, even if another one is slower. */
     void start(String... nodes) throws InterruptedException {
         actInParallel(Action.RESTART, nodes);
-        String all = DisplayFormat.list(List.of(nodes));
-        long tookMillis = cluster.await(all + " to be up", () -> cluster.areUp(List.of(nodes)));
-        cluster.resendSettings();
-        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + duration(tookMillis));
+        List<String> starting = new ArrayList<>(List.of(nodes));
+        long tookMillis = 0;
+        while (!starting.isEmpty()) {
+            tookMillis +=
+                    cluster.await(
+                            DisplayFormat.list(starting) + " to be up",
+                            () -> starting.removeIf(cluster::isUp));
+            cluster.resendSettings();
+        }
+        evidence(
+                DisplayFormat.list(List.of(nodes))
+                        + (nodes.length == 1 ? " is" : " are")
+                        + " up after "
+                        + duration(tookMillis));
     }
 
     /** Carries out an action on several nodes at the same time. */

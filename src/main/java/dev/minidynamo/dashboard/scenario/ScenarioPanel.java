@@ -20,6 +20,7 @@ public record ScenarioPanel(
             String proves,
             List<String> promises,
             int seconds,
+            String lesson,
             String state) {
 
         static Item of(ScenarioService.Entry entry) {
@@ -31,6 +32,7 @@ public record ScenarioPanel(
                     scenario.proves(),
                     scenario.promises(),
                     scenario.seconds(),
+                    scenario.lesson(),
                     last == null ? "" : last.state());
         }
     }

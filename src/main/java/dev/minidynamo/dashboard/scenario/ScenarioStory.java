@@ -95,8 +95,6 @@ public record ScenarioStory(
         run.notBegun().forEach(title -> lines.add(Line.notBegun(title, inScript)));
         lines.addAll(cleanUp);
         String verdict = run.phase() == Phase.HEALING ? "" : run.ending();
-        // The pages can still show the cut for a moment after the script has passed.
-        boolean explainsCut = inScript || run.phase() == Phase.HEALING;
         return new ScenarioStory(
                 run.state(),
                 run.waiting(),
@@ -110,7 +108,7 @@ public record ScenarioStory(
                         .orElse(0),
                 run.keys(),
                 run.exchanges(),
-                explainsCut ? run.display() : run.display().withCut(null));
+                run.display());
     }
 
     /** Keeps a line from breaking between a number and its unit. */

@@ -45,11 +45,11 @@ public final class LessonCatalog {
         script.marks(
                 1,
                 "A hash function turns each key into a number. The ring is the range of all these"
-                    + " numbers, bent into a circle. This is the position of “lunch”.");
+                        + " numbers, bent into a circle. This is the position of “lunch”.");
         script.marks(
                 1,
                 "Each node has several positions too, from hashes of its name. They are its virtual"
-                    + " nodes. Each arc has the colour of the node at its clockwise end.");
+                        + " nodes. Each arc has the colour of the node at its clockwise end.");
         script.marks(
                 2,
                 "Go clockwise from “lunch”. The first node is {1}: it is the first owner of the"
@@ -107,7 +107,7 @@ public final class LessonCatalog {
                     .without(
                             OptionalStoreFeature.HINTS,
                             "What if an owner is down during the write, and no other node takes its"
-                                + " place?",
+                                    + " place?",
                             "n5 missed the write, and the read still returned fish. Two owners"
                                 + " stored the write and two answered the read, so at least one of"
                                 + " them did both.",
@@ -168,7 +168,7 @@ public final class LessonCatalog {
                     .about(
                             "A node is down, and writes go on",
                             "If too few owners are up, fallback nodes take the write, and hand it"
-                                + " over later.")
+                                    + " over later.")
                     .live("/?scenario=handoff#scenario-handoff")
                     .without(
                             OptionalStoreFeature.HINTS,
@@ -187,7 +187,7 @@ public final class LessonCatalog {
         script.run(3_000);
         script.step(
                 "A client writes fish in strict mode, in which only owners count. A write needs W ="
-                    + " {w} nodes, so {1} refuses it, although three nodes are running.");
+                        + " {w} nodes, so {1} refuses it, although three nodes are running.");
         script.putStrictly(1, "fish");
         script.step(
                 "{4} and {5} come next on the ring, so they stand in for the dead owners, and the"
@@ -195,7 +195,7 @@ public final class LessonCatalog {
                     + " quorum.");
         script.askVisitor(
                 "The client repeats the write in the default mode, which is called sloppy. What"
-                    + " could keep it from failing?",
+                        + " could keep it from failing?",
                 "Nothing",
                 "Other nodes take the write");
         script.solution("Other nodes take the write");
@@ -203,10 +203,10 @@ public final class LessonCatalog {
         script.put(1, "fish");
         script.step(
                 "Each fallback stores the write on its disk as a hint, which names the owner that"
-                    + " it is for. So there are {n} copies, although two owners are down.");
+                        + " it is for. So there are {n} copies, although two owners are down.");
         script.step(
                 "{2} and {3} are back, and still have soup. This is the price of a sloppy quorum: a"
-                    + " read that only these two answer returns the old value.");
+                        + " read that only these two answer returns the old value.");
         script.start(2);
         script.start(3);
         script.run(200);
@@ -279,7 +279,7 @@ public final class LessonCatalog {
                             OptionalStoreFeature.FIRST_ROUND,
                             "What if a strict write does not first ask for the newest timestamp?",
                             "Bob's second cake is lost too, and lunch is pie. Without asking first,"
-                                + " his write got an earlier timestamp than Ann's.");
+                                    + " his write got an earlier timestamp than Ann's.");
 
     private static void clock(LessonScript script) {
         script.step(
@@ -347,7 +347,7 @@ public final class LessonCatalog {
         script.put(1, "soup");
         script.step(
                 "The cluster needs a fifth node. Suppose that hash modulo the number of nodes chose"
-                    + " the first owner of a key. Then that owner would now change for "
+                        + " the first owner of a key. Then that owner would now change for "
                         + percent(RingShares.movedByModulo(4, 5))
                         + " of all keys.");
         script.step(

@@ -28,7 +28,7 @@ final class RepairLessons {
         script.put(1, "soup");
         script.step(
                 "{3} cannot be reached for a moment, and misses a write. There is no spare node"
-                    + " here, so {1} itself keeps the hint for {3}.");
+                        + " here, so {1} itself keeps the hint for {3}.");
         missWrite(script);
         script.step(
                 "A hint can be lost: it expires in a long outage, or its node runs out of room or"
@@ -45,7 +45,7 @@ final class RepairLessons {
         script.get(1);
         script.step(
                 "{1} has seen that the copy on {3} is old, and sends {3} the new value. This second"
-                    + " kind of repair is called read repair.");
+                        + " kind of repair is called read repair.");
         script.await(() -> script.holds(3, "fish"));
         script.settle();
         script.step(
@@ -77,8 +77,8 @@ final class RepairLessons {
                             OptionalStoreFeature.ANTI_ENTROPY,
                             "What happens without anti-entropy?",
                             "n2 still has soup. Its hint is lost and nobody reads the key, so"
-                                + " nothing else finds the old copy. Without anti-entropy, the"
-                                + " copies may never become equal.");
+                                    + " nothing else finds the old copy. Without anti-entropy, the"
+                                    + " copies may never become equal.");
 
     private static void merkleTrees(LessonScript script) {
         script.step(
@@ -96,12 +96,12 @@ final class RepairLessons {
                     + " changes.");
         script.trees(
                 "{3} asks {peer} for its root. If the nodes were equal, this one hash would be all"
-                    + " that they compare. But the roots differ, so at least one key differs.");
+                        + " that they compare. But the roots differ, so at least one key differs.");
         script.compare(3);
         script.await(() -> script.comparedUpTo(0));
         script.trees(
                 "The ring is cut into small equal ranges. Here, “partition” means such a range, not"
-                    + " a split. The partitions form "
+                        + " a split. The partitions form "
                         + children(0)
                         + " groups, and the hash of only one group differs.");
         script.askVisitor(
@@ -111,7 +111,7 @@ final class RepairLessons {
         script.await(() -> script.comparedUpTo(1));
         script.trees(
                 "Where two hashes are equal, so is everything below them. So {3} continues only in"
-                    + " this group. Of its "
+                        + " this group. Of its "
                         + children(1)
                         + " partitions, one differs.");
         script.await(() -> script.comparedUpTo(2));
@@ -215,7 +215,7 @@ final class RepairLessons {
                             OptionalStoreFeature.SIBLINGS,
                             "What if only the later write is kept?",
                             "Ann read only the bread. Her milk was lost when the network worked"
-                                + " again, although her write had succeeded.");
+                                    + " again, although her write had succeeded.");
 
     private static void cart(LessonScript script) {
         script.step(

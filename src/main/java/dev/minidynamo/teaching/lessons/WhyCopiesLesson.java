@@ -69,7 +69,7 @@ final class WhyCopiesLesson {
         script.settle();
         script.step(
                 "Amazon built Dynamo for services such as its shopping cart, which would rather get"
-                    + " an old answer than none. The other lessons follow Amazon's paper about"
-                    + " it.");
+                        + " an old answer than none. The other lessons follow Amazon's paper about"
+                        + " it.");
     }
 }

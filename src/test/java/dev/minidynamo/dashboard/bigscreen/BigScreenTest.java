@@ -12,8 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.bigscreen.BigScreen.NodeCard;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ExplainedCut;
-import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
 import dev.minidynamo.dashboard.scenario.ScenarioDisplay;
@@ -110,10 +108,12 @@ class BigScreenTest {
                 .orElseThrow();
     }
 
-    private static BigScreen besideScenario(
-            ClusterSnapshot cluster, Focus focus, ExplainedCut cut) {
+    private static BigScreen besideScenario(ClusterSnapshot cluster, Focus focus) {
+        return besideScenario(cluster, new ScenarioDisplay(focus, Map.of(), null));
+    }
+
+    private static BigScreen besideScenario(ClusterSnapshot cluster, ScenarioDisplay display) {
         List<Key> keys = List.of(Key.utf8("lunch"), Key.utf8("tea"));
-        ScenarioDisplay display = new ScenarioDisplay(focus, cut, null);
         return BigScreen.of(
                 cluster,
                 new ScenarioStory("running", true, List.of(), "", 0, 0, keys, List.of(), display));
@@ -130,22 +130,14 @@ class BigScreenTest {
     }
 
     @Test
-    void anExplainedCutMovesNoCardAndHidesNoOtherSplit() {
-        ExplainedCut explained = new ExplainedCut("n2", "to keep anti-entropy out");
-        BigScreen alone =
+    void aScenarioCanSayWhatOneNodeHasFoundAtItsStart() {
+        BigScreen screen =
                 besideScenario(
-                        cut(healthy(4), "n1-n2", "n2-n3", "n2-n4"), Focus.LAST_KEY, explained);
+                        healthy(4),
+                        new ScenarioDisplay(Focus.LAST_KEY, Map.of("n4", "found 5 hints"), null));
 
-        assertThat(alone.clusterHeadline())
-                .startsWith("The links to n2 are cut to keep anti-entropy out");
-        assertThat(alone.split()).isFalse();
-        assertThat(alone.sides().getFirst()).extracting(NodeCard::node).containsExactly("n1", "n2");
-        for (String links : List.of("n1-n2 n2-n3 n2-n4 n1-n3", "n1-n2 n1-n3 n1-n4")) {
-            BigScreen other =
-                    besideScenario(cut(healthy(4), links.split(" ")), Focus.LAST_KEY, explained);
-            assertThat(other.clusterHeadline()).startsWith("The network is split");
-            assertThat(other.split()).isTrue();
-        }
+        assertThat(card(screen, "n4").loaded()).isEqualTo("found 5 hints");
+        assertThat(card(screen, "n1").loaded()).isEmpty();
     }
 
     @Test
@@ -154,7 +146,7 @@ class BigScreenTest {
                 .copy("lunch", "fish", 5_000, "n2", "n3")
                 .copy("tea", "mint", 5_000, "n2", "n3");
 
-        assertThat(card(besideScenario(copies.in(healthy(3)), Focus.ALL_KEYS, null), "n1").copies())
+        assertThat(card(besideScenario(copies.in(healthy(3)), Focus.ALL_KEYS), "n1").copies())
                 .map(copy -> copy.label() + " " + copy.note())
                 .containsExactly("lunch old", "tea missing");
     }
@@ -173,10 +165,10 @@ class BigScreenTest {
                                                 "clock",
                                                 Map.of("wallMillis", NOW))));
 
-        assertThat(card(besideScenario(cluster, Focus.STARTS, null), "n1").loaded())
+        assertThat(card(besideScenario(cluster, Focus.STARTS), "n1").loaded())
                 .isEqualTo("loaded a snapshot and replayed 106 records of its log");
-        assertThat(card(besideScenario(cluster, Focus.LOGS, null), "n1").loaded()).isEmpty();
-        assertThat(card(besideScenario(cluster, Focus.LAST_KEY, null), "n1").loaded()).isEmpty();
+        assertThat(card(besideScenario(cluster, Focus.LOGS), "n1").loaded()).isEmpty();
+        assertThat(card(besideScenario(cluster, Focus.LAST_KEY), "n1").loaded()).isEmpty();
     }
 
     @Test
@@ -190,22 +182,21 @@ class BigScreenTest {
 
         assertThat(card(screen(cluster), "n1").loaded()).isEqualTo("replayed 7 records of its log");
         for (Focus focus : List.of(Focus.LAST_KEY, Focus.ALL_KEYS)) {
-            assertThat(card(besideScenario(copies.in(cluster), focus, null), "n1").loaded())
-                    .isEmpty();
+            assertThat(card(besideScenario(copies.in(cluster), focus), "n1").loaded()).isEmpty();
         }
     }
 
     @Test
     void theBarsOfAllLogsHaveTheScaleOfTheLongest() {
         copies.log("n1", 400, 300).log("n2", 500, 0).log("n3", 250, 0);
-        BigScreen screen = besideScenario(copies.in(snapshot(UP, UP, DOWN)), Focus.LOGS, null);
+        BigScreen screen = besideScenario(copies.in(snapshot(UP, UP, DOWN)), Focus.LOGS);
 
         assertThat(card(screen, "n1").log())
-                .isEqualTo(new LogCard("1,204 keys", 60, 20, "100 records after its snapshot"));
+                .isEqualTo(new LogCard(60, 20, "100 records after its snapshot"));
         assertThat(card(screen, "n2").log())
-                .isEqualTo(new LogCard("1,204 keys", 0, 100, "500 records in its log"));
+                .isEqualTo(new LogCard(0, 100, "500 records in its log"));
         assertThat(card(screen, "n3").log())
-                .isEqualTo(new LogCard("", 0, 50, "at least 250 records in its log"));
+                .isEqualTo(new LogCard(0, 50, "at least 250 records in its log"));
     }
 
     @Test
@@ -220,16 +211,7 @@ class BigScreenTest {
                         before.copies(),
                         0);
 
-        assertThat(card(besideScenario(before, Focus.STARTS, null), "n1").loaded()).isNotEmpty();
-        assertThat(card(besideScenario(restarted, Focus.STARTS, null), "n1").loaded()).isEmpty();
-    }
-
-    @Test
-    void anExplainedCutThatHasEndedIsNoLongerCalledACut() {
-        ExplainedCut explained = new ExplainedCut("n2", "to keep anti-entropy out");
-        List<List<String>> sides = List.of(List.of("n1", "n3"), List.of("n2"));
-
-        assertThat(explained.describe(new NetworkSplit(sides, false)))
-                .isEqualTo("n2 is reconnecting");
+        assertThat(card(besideScenario(before, Focus.STARTS), "n1").loaded()).isNotEmpty();
+        assertThat(card(besideScenario(restarted, Focus.STARTS), "n1").loaded()).isEmpty();
     }
 }

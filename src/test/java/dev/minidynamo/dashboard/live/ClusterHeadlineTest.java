@@ -59,6 +59,12 @@ class ClusterHeadlineTest {
     }
 
     @Test
+    void itSaysThatOnlySloppyWritesGoOnIfSomeKeysHaveTooFewOwners() {
+        assertThat(headline(snapshot(UP, DOWN, DOWN, UP)))
+                .isEqualTo("n2 and n3 are down, but sloppy writes go on.");
+    }
+
+    @Test
     void itSaysSplitOnlyIfTheCutsDivideTheNodes() {
         assertThat(headline(cut(healthy(3), "n1-n2")))
                 .isEqualTo("The link between n1 and n2 is cut, but writes go on.");

@@ -12,6 +12,7 @@ import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
@@ -22,14 +23,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
-/** A model of a cluster of three nodes, in which all but a write happens at once. */
+/** A model of a cluster, in which all but a write happens at once. */
 final class ModelCluster implements ScenarioCluster {
 
     /** What a store may do wrong; each must make one scenario fail. */
@@ -47,30 +50,23 @@ final class ModelCluster implements ScenarioCluster {
         KEEPS_ONE,
         IGNORES_CONDITIONS,
         REFUSES_CONDITIONS,
-        PULLS_ALL_THE_SAME,
-        IGNORES_SNAPSHOT
+        IGNORES_SNAPSHOT,
+        NO_FALLBACKS,
+        STRICT_USES_FALLBACKS,
+        LOSES_HINTS_ON_DELIVERY
     }
 
     private record Cell(String value, long version, boolean deleted) {}
 
+    private record Hint(String keeper, Cell cell) {}
+
     /** What a write takes; without it, those who write on and on leave no one else the monitor. */
     private static final long WRITE_NANOS = 200_000;
 
-    private static final List<String> NODES = List.of("n1", "n2", "n3");
-    private static final ClusterConfig CONFIG =
-            new ClusterConfig(
-                    "model",
-                    NODES.stream().map(ModelCluster::member).toList(),
-                    16,
-                    3,
-                    2,
-                    2,
-                    List.of("cart/"));
-
-    private final Ring ring = new Ring(CONFIG);
+    private final Ring ring;
     private final Bug bug;
     private final Map<String, Map<String, Cell>> stores = new TreeMap<>();
-    private final Map<String, Map<String, Cell>> hintsFor = new TreeMap<>();
+    private final Map<String, Map<String, Hint>> hintsFor = new TreeMap<>();
     private final Set<String> dead = new HashSet<>();
     private final Set<String> cut = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
@@ -87,17 +83,30 @@ final class ModelCluster implements ScenarioCluster {
     /** Whether the dashboard runs the nodes itself. */
     boolean startsNodes = true;
 
+    /** The number of keys that each node says it has fetched by anti-entropy. */
+    int pulled;
+
     /** A healing waits until this is open. */
     CountDownLatch mayHeal = new CountDownLatch(0);
 
-    ModelCluster(Bug bug) {
+    ModelCluster(Bug bug, ClusterConfig config) {
         this.bug = bug;
-        NODES.forEach(node -> stores.put(node, new TreeMap<>()));
-        NODES.forEach(node -> hintsFor.put(node, new TreeMap<>()));
+        this.ring = new Ring(config);
+        nodes().forEach(node -> stores.put(node, new TreeMap<>()));
+        nodes().forEach(node -> hintsFor.put(node, new TreeMap<>()));
     }
 
-    private static ClusterConfig.Member member(String id) {
-        return new ClusterConfig.Member(new NodeId(id), id + ":1", "", null);
+    /** The nodes are n1, n2 and so on. They have no zones, unless each of them is given one. */
+    static ClusterConfig config(int nodes, int n, int w, String... zones) {
+        List<ClusterConfig.Member> members =
+                IntStream.range(0, nodes)
+                        .mapToObj(i -> member("n" + (i + 1), zones.length == 0 ? "" : zones[i]))
+                        .toList();
+        return new ClusterConfig("model", members, 64, n, Math.min(2, n), w, List.of("cart/"));
+    }
+
+    private static ClusterConfig.Member member(String id, String zone) {
+        return new ClusterConfig.Member(new NodeId(id), id + ":1", zone, null);
     }
 
     @Override
@@ -122,8 +131,8 @@ final class ModelCluster implements ScenarioCluster {
     }
 
     @Override
-    public boolean canAddNodes() {
-        return startsNodes;
+    public Optional<String> nextNode() {
+        return startsNodes ? Optional.of("n" + (nodes().size() + 1)) : Optional.empty();
     }
 
     @Override
@@ -158,7 +167,7 @@ final class ModelCluster implements ScenarioCluster {
         return condition == null
                         || condition.value().equals(expected)
                         || bug == Bug.IGNORES_CONDITIONS
-                ? store(through, key, value)
+                ? store(through, key, value, bug == Bug.STRICT_USES_FALLBACKS)
                 : new Write(412, "", 0, "condition failed", "", 1000, "");
     }
 
@@ -182,6 +191,10 @@ final class ModelCluster implements ScenarioCluster {
         return !dead.contains(node) && !paused.contains(node);
     }
 
+    private List<String> reachable(List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).filter(this::reachable).toList();
+    }
+
     /** Lets handoff and anti-entropy do what they are allowed to do. */
     private void settle() {
         for (String node : nodes()) {
@@ -189,7 +202,9 @@ final class ModelCluster implements ScenarioCluster {
                 continue;
             }
             if (delivery) {
-                hintsFor.get(node).forEach((key, cell) -> merge(node, key, cell));
+                if (bug != Bug.LOSES_HINTS_ON_DELIVERY) {
+                    hintsFor.get(node).forEach((key, hint) -> merge(node, key, hint.cell()));
+                }
                 hintsFor.get(node).clear();
             }
             if (antiEntropy && bug != Bug.NO_ANTI_ENTROPY) {
@@ -314,14 +329,15 @@ final class ModelCluster implements ScenarioCluster {
 
     @Override
     public synchronized String join() {
-        stores.put("n4", new TreeMap<>());
-        hintsFor.put("n4", new TreeMap<>());
-        ring.replaceWith(new Ring(ring.members().with(member("n4"))));
+        String added = nextNode().orElseThrow();
+        stores.put(added, new TreeMap<>());
+        hintsFor.put(added, new TreeMap<>());
+        ring.replaceWith(new Ring(ring.members().with(member(added, ""))));
         if (bug != Bug.FORGETS_WHO_JOINS) {
             settle();
         }
         stores.forEach((node, held) -> held.keySet().removeIf(key -> !owns(node, key)));
-        return "n4";
+        return added;
     }
 
     @Override
@@ -371,27 +387,46 @@ final class ModelCluster implements ScenarioCluster {
                 cart.add(value);
             }
         }
-        return store(through, key, value);
+        return writeSloppily(through, key, value);
     }
 
-    private synchronized Write store(String through, String key, @Nullable String value) {
-        long up = nodes().stream().filter(this::reachable).count();
+    @Override
+    public Write writeSloppily(String through, String key, @Nullable String value) {
+        return store(through, key, value, bug != Bug.NO_FALLBACKS);
+    }
+
+    private synchronized Write store(
+            String through, String key, @Nullable String value, boolean usesFallbacks) {
+        PreferenceList list = ring.preferenceList(Key.utf8(key));
+        List<String> fallbacks =
+                new ArrayList<>(reachable(usesFallbacks ? list.fallbacks() : List.of()));
+        int up = reachable(list.owners()).size() + fallbacks.size();
         if (!reachable(through)) {
             return new Write(0, "", 0, "", "", 1000, through + " did not answer.");
         }
-        if (up < 2 && bug != Bug.WRITES_WITHOUT_QUORUM) {
+        if (up < config().w() && bug != Bug.WRITES_WITHOUT_QUORUM) {
             return new Write(
-                    503, "", 0, "rejected", up + " of 2", 1000, through + " says: too few nodes.");
+                    503,
+                    "",
+                    0,
+                    "rejected",
+                    up + " of " + config().w(),
+                    1000,
+                    through + " says: too few nodes.");
         }
         Cell cell = new Cell(value == null ? "" : value, ++version, value == null);
-        for (String node : nodes()) {
-            if (owns(node, key)) {
-                boolean gets = reachable(node) && cut.contains(node) == cut.contains(through);
-                (gets ? stores : hintsFor).get(node).put(key, cell);
+        for (NodeId owner : list.owners()) {
+            String node = owner.value();
+            if (reachable(node) && cut.contains(node) == cut.contains(through)) {
+                stores.get(node).put(key, cell);
+            } else {
+                String keeper = fallbacks.isEmpty() ? through : fallbacks.removeFirst();
+                hintsFor.get(node).put(key, new Hint(keeper, cell));
             }
         }
         long micros = bug == Bug.WAITS_FOR_PAUSED && !paused.isEmpty() ? 500_000 : 1000;
-        return new Write(200, "v" + version, version, "written", up + " of 2", micros, "");
+        return new Write(
+                200, "v" + version, version, "written", up + " of " + config().w(), micros, "");
     }
 
     private @Nullable String newest(String key) {
@@ -423,16 +458,27 @@ final class ModelCluster implements ScenarioCluster {
         return held;
     }
 
+    private List<Map<String, Object>> hintsOn(String keeper) {
+        List<Map<String, Object>> targets = new ArrayList<>();
+        hintsFor.forEach((node, hints) -> {
+            long count = hints.values().stream().filter(hint -> hint.keeper.equals(keeper)).count();
+            targets.add(Map.of("target", node, "count", count));
+        });
+        return targets;
+    }
+
     @Override
     public synchronized Map<String, NodeReport> reports() {
         settle();
-        List<Map<String, Object>> targets = new ArrayList<>();
-        hintsFor.forEach(
-                (node, hints) -> targets.add(Map.of("target", node, "count", hints.size())));
         List<Map<String, Object>> peers = new ArrayList<>();
         for (String node : nodes()) {
             boolean seen = bug != Bug.NEVER_SUSPECTS && !reachable(node);
-            peers.add(Map.of("id", node, "liveness", seen ? "SUSPECT" : "UP"));
+            peers.add(
+                    Map.of(
+                            "id",
+                            node,
+                            "liveness",
+                            seen ? (dead.contains(node) ? "DOWN" : "SUSPECT") : "UP"));
         }
         Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (String node : nodes()) {
@@ -441,13 +487,11 @@ final class ModelCluster implements ScenarioCluster {
                     SampleReports.with(
                             Map.of(
                                     "hints",
-                                    Map.of("targets", node.equals("n1") ? targets : List.of()),
+                                    Map.of("targets", hintsOn(node)),
                                     "antiEntropy",
                                     Map.of(
                                             "totalPulled",
-                                            bug == Bug.PULLS_ALL_THE_SAME
-                                                    ? ScenarioKeySet.OF_ONE_NODE
-                                                    : 0,
+                                            pulled,
                                             "peers",
                                             List.of(Map.of("rounds", rounds, "differing", 0))),
                                     "peers",

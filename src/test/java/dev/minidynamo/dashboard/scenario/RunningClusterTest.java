@@ -141,7 +141,7 @@ class RunningClusterTest {
 
     @Test
     void whereNoNodeCanBeAddedAScenarioSaysSo() {
-        assertThat(cluster.canAddNodes()).isFalse();
+        assertThat(cluster.nextNode()).isEmpty();
         assertThatExceptionOfType(ScenarioFailedException.class)
                 .isThrownBy(cluster::join)
                 .withMessageStartingWith("This dashboard cannot start nodes");

@@ -76,7 +76,7 @@ class DashboardOfFiveIT {
         Locator report = page.find(".report");
         seen(report).hasAttribute("data-state", "running");
         seen(report).hasAttribute("data-state", "passed", LONG);
-        seen(report).containsText("is next on the ring and stands in for n2");
+        seen(report).containsText("succeeded with the fallbacks n4 and n5");
     }
 
     @Test

@@ -155,20 +155,22 @@ class DashboardScenariosIT extends DashboardFixture {
             seen(steps.nth(step)).hasAttribute("data-state", "passed", STEP_TIMEOUT);
             seen(next).isEnabled();
             seen(steps.nth(step).locator(".watch")).isVisible();
-            if (steps.nth(step).innerText().contains("Write a new value")) {
-                seen(page.locator("#copies [data-node=n2][data-state=old]")).hasCount(5);
-                seen(page.locator("#copies .tag[data-target=n2]").nth(4)).isVisible();
-                seen(page.locator("#copies [data-place='0'] .note").first()).hasText("fallback");
+            if (steps.nth(step).innerText().contains("in strict mode")) {
+                seen(page.locator(".exchange").last()).containsText("(strict) refused");
+                seen(page.locator("#copies :is([data-state=old], .tag)")).hasCount(0);
             }
-            if (steps.nth(step).innerText().contains("Cut n2 off")) {
-                seen(page.locator("#headline"))
-                        .containsText("links to n2 are cut to keep anti-entropy out");
+            if (steps.nth(step).innerText().contains("in sloppy mode")) {
+                seen(page.locator("#copies [data-state=old]")).hasCount(10);
+                seen(page.locator("#copies [data-node=n4] .tag[data-target=n2]")).hasCount(5);
+                seen(page.locator("#copies [data-node=n1] .tag[data-target=n3]")).hasCount(5);
+                seen(page.locator("#copies [data-node=n4] .note").first()).hasText("fallback");
             }
             assertFits(page);
             page.keyboard().press("n");
         }
         seen(report).hasAttribute("data-state", "passed", STEP_TIMEOUT);
-        seen(report.locator(".verdict")).containsText("All 30 writes succeeded while n2 was down.");
+        seen(report.locator(".verdict"))
+                .containsText("Without n2 and n3, strict writes failed, but 5 sloppy ones");
         seen(page.locator(".node[data-condition=up]")).hasCount(3);
         assertFits(page);
         seen(page.locator(".again .wait input")).isChecked();
@@ -185,8 +187,9 @@ class DashboardScenariosIT extends DashboardFixture {
             passed("handoff", JSON.readTree(text));
         }
         seen(page.locator("#events")).not().containsText("n4 is down");
+        seen(report.locator(".lesson")).hasAttribute("href", "simulate?lesson=sloppy-quorum");
         report.getByText("What happened?").click();
-        seen(page.locator("#sentence")).containsText("n2 is killed");
+        seen(page.locator("#sentence")).containsText(Pattern.compile("n[23] is killed"));
     }
 
     @Test
@@ -228,6 +231,8 @@ class DashboardScenariosIT extends DashboardFixture {
         seen(page.locator("[data-side-by-side] .copy")).hasText(new String[] {"Bob", "Ann"});
         page.locator("button:text-is('Finish')").click();
         seen(page.locator("#scenario-step")).containsText("Passed: Without a condition");
+        page.getByText("The lesson behind it").click();
+        page.waitForURL("**/simulate?lesson=last-seat*");
     }
 
     private static BigScreenPage present(String scenario) {
@@ -267,8 +272,9 @@ class DashboardScenariosIT extends DashboardFixture {
         long won =
                 cluster.json("n1", "/kv/" + key + "?explain=true").get("writtenAtMillis").asLong();
         Locator writes = screen.find(".competing").first().locator("li");
-        screen.shows(writes.first(), "milk lost by n1 at ");
-        screen.shows(writes.last(), "bread kept by n2 at " + DisplayFormat.exactClock(won));
+        screen.shows(writes.first(), "milk lost written through n1 at ");
+        screen.shows(
+                writes.last(), "bread kept written through n2 at " + DisplayFormat.exactClock(won));
         screen.isLegible();
         assertThat(violations(screen.page())).isEmpty();
 
@@ -285,9 +291,10 @@ class DashboardScenariosIT extends DashboardFixture {
         advance(screen, "Write 300 keys");
         screen.shows(screen.node("n1"), "300 records in its log");
         advance(screen, "Take a snapshot on n1");
-        screen.shows(screen.node("n1"), "300 keys snapshot 0 records after its snapshot");
+        screen.shows(screen.node("n1"), "snapshot 0 records after its snapshot");
         advance(screen, "Kill all nodes");
         screen.shows(screen.node("n2").locator(".records"), "at least");
+        screen.shows(screen.find(".exchange").last(), "cut off by the kill");
         advance(screen, "Start all nodes");
 
         List<Long> replayed =

@@ -172,10 +172,10 @@ class LessonClaimsTest {
         "merkle-trees, done done, n1=fish n2=soup n3=fish, n1=fish n2=soup n3=fish",
         "delete, done done, n2=soup, n1=soup n2=soup n3=soup",
         "shopping-cart, done done bread done, 'n1=milk,bread n3=milk,bread n5=milk,bread',"
-            + " 'n1=milk,bread n3=milk,bread n5=milk,bread'",
+                + " 'n1=milk,bread n3=milk,bread n5=milk,bread'",
         "vector-clocks, done D1 done D2 D2 done done D4 done, n1=D5 n2=D5 n3=D5, n1=D5 n2=D5 n3=D5",
         "clock, done done done fish no done done done pie, n1=pie n3=pie n5=pie, n1=pie n3=pie"
-            + " n5=pie",
+                + " n5=pie",
         "join, done soup, n1=soup n2=soup n3=soup, n1=soup n2=soup n3=soup"
     })
     @Tag("slow")

@@ -12,7 +12,6 @@ import dev.minidynamo.dashboard.console.ConsoleTarget;
 import dev.minidynamo.dashboard.console.LateAnswerTracker;
 import dev.minidynamo.dashboard.console.ReplicaAnswers;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
-import dev.minidynamo.dashboard.live.ClusterHeadline;
 import dev.minidynamo.dashboard.live.ClusterView;
 import dev.minidynamo.dashboard.live.Fragment;
 import dev.minidynamo.dashboard.live.HealthView;
@@ -50,7 +49,7 @@ class LiveFragments {
     /** Where a visitor reaches a node. */
     public record NodeAddress(String node, String published, String url) {}
 
-    record HealthBar(HealthView health, String headline, TrafficView traffic, boolean readOnly) {}
+    record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
 
     record Health(HealthView health) {}
 
@@ -181,17 +180,13 @@ class LiveFragments {
         List<EventTimeline.Event> lastEvents = moment.events().stream().limit(LAST_EVENTS).toList();
         HealthView health = cluster.health();
         ScenarioDisplay display = story == null ? ScenarioDisplay.USUAL : story.display();
-        String headline =
-                display.cut() == null
-                        ? health.headline()
-                        : new ClusterHeadline(moment.snapshot(), display.cut()).text();
         List<NodeHead> heads = cluster.heads();
         List<Fragment> own =
                 List.of(
                         new Fragment(
                                 "parts/health",
                                 "health",
-                                new HealthBar(health, headline, moment.traffic(), readOnly)),
+                                new HealthBar(health, moment.traffic(), readOnly)),
                         new Fragment("parts/health", "nodes-file", new Health(health)),
                         new Fragment("parts/health", "sentence", new Health(health)),
                         new Fragment("parts/ring", "ring-head", new RingHead(ring, readOnly)),
