@@ -1,6 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
@@ -100,7 +101,7 @@ public class NodeConfiguration {
     }
 
     private void halt(Throwable bug) {
-        halt("A bug: " + bug + ".");
+        halt(ThreadLimit.caused(bug) ? ThreadLimit.SENTENCE : "A bug: " + bug + ".");
     }
 
     @Bean

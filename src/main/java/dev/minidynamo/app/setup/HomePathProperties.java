@@ -21,7 +21,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Applies {@link HomePath} to Spring Boot's own properties for files, wherever they are set. */
+/**
+ * Applies {@link HomePath} to Spring Boot's own properties for files. The exception is {@code
+ * spring.config.import} within a file, which Spring follows while it reads that file. There, {@code
+ * ${user.home}} names the home folder.
+ */
 final class HomePathProperties
         implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 

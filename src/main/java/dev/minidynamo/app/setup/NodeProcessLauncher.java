@@ -4,6 +4,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.NodesFileWarnings;
 import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.process.ChildProcessStarter;
 import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.process.NodePlanner;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +41,7 @@ public final class NodeProcessLauncher {
 
     private final Settings settings;
     private final int nameWidth;
+    private final AtomicBoolean threadLimitNamed = new AtomicBoolean();
     private @Nullable ProcessSupervisor supervisor;
 
     /**
@@ -78,13 +81,21 @@ public final class NodeProcessLauncher {
                         beans.getBeanProvider(NodeStarter.class)
                                 .getIfAvailable(this::childProcessStarter),
                         http,
-                        (node, line) -> printFrom(node.value(), line),
+                        this::printOutput,
                         planner);
         supervisor = started;
         started.onEvent(this::print);
         beans.getBean(ServerProcess.class).atExit(started::close);
         started.start();
         return started;
+    }
+
+    /** A node whose Java cannot start for lack of threads cannot name the limit itself. */
+    private void printOutput(NodeId node, String line) {
+        printFrom(node.value(), line);
+        if (ThreadLimit.isReportedBy(line) && !threadLimitNamed.getAndSet(true)) {
+            printFrom(AGENT, ThreadLimit.SENTENCE);
+        }
     }
 
     private NodeStarter childProcessStarter() {

@@ -89,6 +89,7 @@ public abstract class ServerProgram<S> {
         List<String> warnings = new ArrayList<>(UnknownSettingsCheck.check(environment));
         Settings settings = SettingsBinder.bind(environment, Settings.class);
         SecretLogFilter.install(settings);
+        ThreadLimitLogFilter.install();
         HealthGroups.allowComponentsOfOtherProcesses(environment);
         warnings.addAll(ListenAddressResolver.ignoreForeignPorts(environment));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);

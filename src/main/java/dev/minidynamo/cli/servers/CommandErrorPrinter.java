@@ -5,6 +5,7 @@ import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.MavenAdvice;
 import dev.minidynamo.config.OperatingSystem;
 import dev.minidynamo.config.SpellingSuggester;
+import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -75,6 +76,18 @@ public final class CommandErrorPrinter
         return expected == null ? CommandException.UNAVAILABLE : expected.exitStatus();
     }
 
+    /**
+     * Reports a failure that has ended a thread as Java does, unless it is the limit of threads.
+     */
+    static void printUncaught(Thread thread, Throwable failure) {
+        if (ThreadLimit.caused(failure)) {
+            System.err.println("mini-dynamo: " + ThreadLimit.SENTENCE);
+        } else {
+            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+            failure.printStackTrace(System.err);
+        }
+    }
+
     private static void printSentence(String sentence, PrintWriter err) {
         err.println("mini-dynamo: " + TerminalText.escape(MavenAdvice.addTo(sentence)));
     }
@@ -141,6 +154,9 @@ public final class CommandErrorPrinter
     }
 
     private static @Nullable CommandException toCommandException(Throwable reason) {
+        if (ThreadLimit.caused(reason)) {
+            return new CommandException(CommandException.UNAVAILABLE, ThreadLimit.SENTENCE);
+        }
         if (reason instanceof PortInUseException taken) {
             String port = String.valueOf(taken.getPort());
             boolean management = port.equals(System.getenv(MANAGEMENT_PORT));

@@ -106,6 +106,7 @@ public final class MainCommand extends AbstractServerCommand {
     }
 
     private static void prepareServer() {
+        Thread.setDefaultUncaughtExceptionHandler(CommandErrorPrinter::printUncaught);
         NonBlockingStdout.install();
         // Spring Boot's devtools would call main again, with Spring's arguments instead of ours,
         // while the nodes of the first call still have their ports.

@@ -1,0 +1,51 @@
+package dev.minidynamo.app.setup;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+
+import dev.minidynamo.config.ThreadLimit;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/**
+ * Logs one sentence in the place of each failure that the {@link ThreadLimit} has caused. Such a
+ * failure can happen anywhere, also in libraries, and its stack trace would suggest a bug.
+ */
+final class ThreadLimitLogFilter extends TurboFilter {
+
+    /** Adds the filter to the log, unless it is there already. */
+    static void install() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logs
+                && logs.getTurboFilterList().stream()
+                        .noneMatch(ThreadLimitLogFilter.class::isInstance)) {
+            logs.addTurboFilter(new ThreadLimitLogFilter());
+        }
+    }
+
+    @Override
+    public FilterReply decide(
+            @Nullable Marker marker,
+            Logger logger,
+            Level level,
+            @Nullable String format,
+            @Nullable Object @Nullable [] arguments,
+            @Nullable Throwable failure) {
+        // A failure that follows the arguments of a message is still among them.
+        Throwable cause =
+                arguments != null
+                                && arguments.length > 0
+                                && arguments[arguments.length - 1] instanceof Throwable last
+                        ? last
+                        : failure;
+        if (!level.isGreaterOrEqual(Level.WARN) || !ThreadLimit.caused(cause)) {
+            return FilterReply.NEUTRAL;
+        }
+        logger.error(ThreadLimit.SENTENCE);
+        return FilterReply.DENY;
+    }
+}
