@@ -121,12 +121,26 @@ fi
 
 # Added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one.
 # Maven's own search decides if it has been given other toolchains or another Java, or if this Java cannot run the file.
+refuse() {
+  case " $arguments " in *" -t"* | *toolchains* | *" -v "* | *" --version "*) ;; *) [ -f "${HOME-}/.mavenrc" ] || die "$1" ;; esac
+}
+arguments="$*"
+java="${JAVA_HOME:+$JAVA_HOME/bin/}java"
 finder="$(dirname "$script")/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java"
 if [ -f "$finder" ]; then
-  if jdk="$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 "$(native_path "$finder")" 2>/dev/null)"; then
+  if jdk="$("$java" -XX:TieredStopAtLevel=1 "$(native_path "$finder")" 2>/dev/null)"; then
     [ ! -d "$jdk" ] || export JAVA25_HOME="$jdk"
-  elif [ $? = 2 ] && [ ! -f "${HOME-}/.mavenrc" ]; then
-    case " $* " in *" -t"* | *toolchains* | *" -v "* | *" --version "*) ;; *) die "$jdk" ;; esac
+  elif [ $? = 2 ]; then
+    refuse "$jdk"
+  fi
+fi
+
+# Maven's plugins need Java 17. Instead of an older one, the JDK for the build runs Maven too.
+if "$java" -version 2>&1 | grep -Eq 'version "(9|1[0-6]?)[."-]'; then
+  if [ -d "${JAVA25_HOME-}" ]; then
+    export JAVA_HOME="$JAVA25_HOME"
+  else
+    refuse "Your default Java is too old for the build. Set JAVA_HOME to the folder of a JDK 25 or newer, as from https://adoptium.net."
   fi
 fi
 

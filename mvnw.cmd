@@ -38,7 +38,7 @@
 @REM (without quotes of its own, which would undo those in the arguments)
 @SET __MVNW_ARGS__=%*
 @FOR /F "usebackq tokens=1* delims==" %%A IN (`powershell -noprofile "& {$scriptDir=$env:__MVNW_DIR__; $script=$env:__MVNW_ARG0_NAME__; icm -ScriptBlock ([Scriptblock]::Create((Get-Content -Raw -LiteralPath $env:__MVNW_FILE__))) -NoNewScope}"`) DO @(
-  IF "%%A"=="MVN_CMD" (set __MVNW_CMD__=%%B) ELSE IF "%%A"=="MVN_JDK" (set JAVA25_HOME=%%B) ELSE IF "%%A"=="MVN_ERROR" (set __MVNW_ERROR__=%%B) ELSE IF "%%B"=="" (echo %%A) ELSE (echo %%A=%%B)
+  IF "%%A"=="MVN_CMD" (set __MVNW_CMD__=%%B) ELSE IF "%%A"=="MVN_JDK" (set JAVA25_HOME=%%B) ELSE IF "%%A"=="MVN_JAVA" (set "JAVA_HOME=%%B") ELSE IF "%%A"=="MVN_ERROR" (set __MVNW_ERROR__=%%B) ELSE IF "%%B"=="" (echo %%A) ELSE (echo %%A=%%B)
 )
 @SET PSModulePath=%__MVNW_PSMODULEP_SAVE%
 @SET __MVNW_PSMODULEP_SAVE=
@@ -57,17 +57,27 @@
 
 # (added to the standard script: the build takes the JDK that the jar will find, and without one it says how to get one)
 # Maven's own search decides if it has been given other toolchains or another Java. Printing its version needs no JDK.
-$leftToMaven = (" $env:__MVNW_ARGS__ " -replace '"','') -cmatch ' -t|toolchains| -v | --version '
+$leftToMaven = (" $env:__MVNW_ARGS__ " -replace '"','') -cmatch ' -t|toolchains| -v | --version ' -or (Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")
 $java = if ($env:JAVA_HOME) { "$env:JAVA_HOME/bin/java" } else { "java" }
 try {
   $jdk = & $java "-XX:TieredStopAtLevel=1" "$scriptDir/src/main/java/dev/minidynamo/process/jvm/JavaInstallations.java" 2>$null
-  if ($LASTEXITCODE -eq 2 -and !$leftToMaven -and !(Test-Path -LiteralPath "$HOME/mavenrc_pre.cmd")) {
+  if ($LASTEXITCODE -eq 2 -and !$leftToMaven) {
     Write-Output $jdk "MVN_ERROR=no JDK"
     exit 1
   }
   # Other letters may not survive the code page.
   if ($LASTEXITCODE -eq 0 -and "$jdk" -cmatch '^[ -~]+$') {
     Write-Output "MVN_JDK=$jdk"
+    $env:JAVA25_HOME = $jdk
+  }
+  # Maven's plugins need Java 17. Instead of an older one, the JDK for the build runs Maven too.
+  if ("$(& $java -version 2>&1)" -match 'version "(9|1[0-6]?)[."-]') {
+    if ($env:JAVA25_HOME) {
+      Write-Output "MVN_JAVA=$env:JAVA25_HOME"
+    } elseif (!$leftToMaven) {
+      Write-Output "Your default Java is too old for the build. Set JAVA_HOME to the folder of a JDK 25 or newer, as from https://adoptium.net." "MVN_ERROR=old Java"
+      exit 1
+    }
   }
 } catch {
   Write-Verbose "Maven searches for the JDK itself"

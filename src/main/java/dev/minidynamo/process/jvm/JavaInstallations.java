@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /**
  * Finds an installed Java that is new enough. The jar and the Maven wrapper both use it.
  *
- * <p>{@code mvnw} runs this source file before anything is compiled. So it is written for Java 17,
- * and uses no other file and no library.
+ * <p>{@code mvnw} runs this source file before anything is compiled. So it is written for Java 11,
+ * the first that can run a source file, and uses no other file and no library.
  */
 public final class JavaInstallations {
 
@@ -102,17 +102,19 @@ public final class JavaInstallations {
         } else if (system.startsWith("Mac")) {
             command = "brew install --cask temurin@%d";
         }
-        return """
-        Mini Dynamo needs a JDK %1$d or newer, and found none. This is Java %2$d (%3$s).
-        To install one: %4$s
-        Or download it from https://adoptium.net. If it is in an unusual folder, set JAVA%1$d_HOME to it.
-        "docker compose up" needs no JDK.\
-        """
-                .formatted(
-                        NEEDED_JAVA,
-                        Runtime.version().feature(),
-                        System.getProperty("java.home"),
-                        command.formatted(NEEDED_JAVA));
+        return String.format(
+                String.join(
+                        "\n",
+                        "Mini Dynamo needs a JDK %1$d or newer, and found none. This is Java %2$d"
+                                + " (%3$s).",
+                        "To install one: %4$s",
+                        "Or download it from https://adoptium.net. If it is in an unusual folder,"
+                                + " set JAVA%1$d_HOME to it.",
+                        "\"docker compose up\" needs no JDK."),
+                NEEDED_JAVA,
+                Runtime.version().feature(),
+                System.getProperty("java.home"),
+                String.format(command, NEEDED_JAVA));
     }
 
     /** Returns the folders that may contain a Java installation, the current one first. */

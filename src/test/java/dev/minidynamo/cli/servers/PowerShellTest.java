@@ -115,16 +115,18 @@ class PowerShellTest {
         assertThat(inPowerShell(commands)).containsExactlyElementsOf(expected);
     }
 
-    /** Does what the batch part of mvnw.cmd does: sets its variables, and runs its command. */
     @ParameterizedTest
     @CsvSource({
-        "0, test, true",
-        "2, test -V, false",
-        "2, --version, true",
-        "2, -t my.xml test, true"
+        "17.0.2, 0, test, MVN_JDK=answer MVN_CMD",
+        "17.0.2, 2, test -V, answer MVN_ERROR=no JDK",
+        "17.0.2, 2, --version, MVN_CMD",
+        "17.0.2, 2, -t my.xml test, MVN_CMD",
+        "11.0.2, 0, test, MVN_JDK=answer MVN_JAVA=answer MVN_CMD",
+        "1.8.0_402, 1, test, Your default Java is too old .* MVN_ERROR=old Java"
     })
-    void theWrapperForWindowsWorksInAnyFolderAndReportsAMissingJdk(
-            int statusOfSearch, String arguments, boolean startsMaven) throws IOException {
+    void theWrapperForWindowsWorksInAnyFolderAndChoosesItsJava(
+            String version, int statusOfSearch, String arguments, String expected)
+            throws IOException {
         Path project = folder.resolve("O'Brien [1] $x");
         Files.createDirectories(project.resolve(".mvn/wrapper"));
         Path wrapper = Files.copy(Path.of("mvnw.cmd"), project.resolve("mvnw.cmd"));
@@ -133,10 +135,20 @@ class PowerShellTest {
                 "distributionUrl=m-bin.zip");
         String hash = DigestUtils.md5DigestAsHex("m-bin.zip".getBytes(StandardCharsets.UTF_8));
         Path maven = Files.createDirectories(project.resolve("wrapper/dists/m/" + hash));
-        Files.writeString(folder.resolve("java"), "#!/bin/sh\necho answer\nexit " + statusOfSearch);
+        Files.writeString(
+                folder.resolve("java"),
+                """
+                #!/bin/sh
+                [ "$1" != -version ] || { echo 'openjdk version "%s"' >&2; exit; }
+                echo answer
+                exit %d
+                """
+                        .formatted(version, statusOfSearch));
         UnaryOperator<String> expanded =
                 text -> text.replace("%~dp0", project + "/").replace("%~f0", wrapper.toString());
+        // Does what the batch part of mvnw.cmd does: sets its variables, and runs its command.
         List<String> commands = new ArrayList<>();
+        commands.add("$env:JAVA25_HOME = ''");
         commands.add(
                 "$env:JAVA_HOME = $env:MVNW_REPOURL = ''; $env:__MVNW_ARG0_NAME__ = 'mvnw.cmd'");
         commands.add("$env:MAVEN_USER_HOME = " + WINDOWS.quoted(project.toString()));
@@ -149,13 +161,10 @@ class PowerShellTest {
         // Like the batch part, this reads only the output.
         Files.write(folder.resolve("batch.ps1"), commands);
 
-        List<String> expected =
-                new ArrayList<>(statusOfSearch == 0 ? List.of("MVN_JDK=answer") : List.of());
-        expected.addAll(
-                startsMaven
-                        ? List.of("MVN_CMD=" + maven + "/bin/mvn.cmd")
-                        : List.of("answer", "MVN_ERROR=no JDK"));
-        assertThat(inPowerShell(List.of("./batch.ps1", "exit 0"))).isEqualTo(expected);
+        assertThat(String.join(" ", inPowerShell(List.of("./batch.ps1", "exit 0"))))
+                .matches(
+                        expected.replace(
+                                "MVN_CMD", Pattern.quote("MVN_CMD=" + maven + "/bin/mvn.cmd")));
     }
 
     /** cmd.exe inserts the arguments first, so {@code interval(100ms)} would end a block. */
