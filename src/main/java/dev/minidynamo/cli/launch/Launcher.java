@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 
 /**
  * The main class of the jar. If the current Java is too old, it looks for a newer installation and
- * runs the jar with that one; if there is none, it reports what is needed.
+ * runs the program with that one; if there is none, it reports what is needed.
  *
- * <p>It is compiled for Java 17 so that old versions can run it. Therefore it loads the program,
- * which is compiled for a newer Java, by its class name.
+ * <p>It is compiled for an old Java so that old versions can run it. Therefore it loads the
+ * program, which is compiled for a newer Java, by its class name.
  */
 public final class Launcher {
 
@@ -72,7 +72,8 @@ public final class Launcher {
             return JavaInstallations.NO_SUITABLE_JAVA;
         }
         boolean windows = System.getProperty("os.name").startsWith("Windows");
-        if (windows && hasExpandedPattern(System.getProperty("sun.java.command", ""), args)) {
+        String javaCommand = System.getProperty("sun.java.command", "");
+        if (windows && hasExpandedPattern(javaCommand, args)) {
             System.err.printf(
                     "Java has replaced an argument by the names of files, because it has ?, * or"
                         + " characters that the code page lacks; start the jar directly with the"
@@ -86,12 +87,23 @@ public final class Launcher {
                 .filter(option -> !OPTIONS_WITH_PORTS.matcher(option).lookingAt())
                 .forEach(command::add);
         command.add("-D" + LAUNCHER_PID + "=" + ProcessHandle.current().pid());
-        command.addAll(List.of("-jar", System.getProperty("java.class.path")));
+        command.addAll(programOptions(System.getProperty("java.class.path"), javaCommand));
         command.addAll(List.of(args));
         if (windows) {
             command.replaceAll(Launcher::quotedForWindows);
         }
         return start(command).waitFor();
+    }
+
+    /**
+     * Returns the options that start the program in the way in which this process was started.
+     *
+     * @param javaCommand the jar or the main class, and the arguments
+     */
+    static List<String> programOptions(String classPath, String javaCommand) {
+        return javaCommand.isEmpty() || (javaCommand + " ").startsWith(classPath + " ")
+                ? List.of("-jar", classPath)
+                : List.of("-cp", classPath, javaCommand.split(" ", 2)[0]);
     }
 
     /**

@@ -3,8 +3,10 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.process.jvm.CachedProgram;
 import dev.minidynamo.process.jvm.JavaInstallations;
 import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,11 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +69,31 @@ class LauncherIT {
 
         assertThat(output()).contains("Usage");
         assertThat(exitStatus()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dev.minidynamo.start.Launcher",
+                "dev.minidynamo.start.MiniDynamoApplication"
+            })
+    void theMainClassesOfEarlierReleasesRunFromAClassPath(String mainClass) throws IOException {
+        String classPath =
+                CachedProgram.unpack(RealProcess.jar().toString()) + File.pathSeparator + folder;
+        ProcessBuilder command =
+                RealProcess.builder(
+                        List.of(
+                                oldJava.toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                classPath,
+                                mainClass,
+                                "get",
+                                "--help"));
+        command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+
+        assertThat(RealProcess.run(command, Duration.ofMinutes(1)))
+                .contains("Usage: mini-dynamo get");
     }
 
     /** As mvnw calls it, before anything is compiled. */

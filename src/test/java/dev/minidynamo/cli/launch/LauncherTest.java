@@ -35,6 +35,17 @@ class LauncherTest {
     }
 
     @Test
+    void theProgramStartsAgainInTheWayInWhichItWasStarted() {
+        assertThat(Launcher.programOptions("my dir/x.jar", "my dir/x.jar get k"))
+                .containsExactly("-jar", "my dir/x.jar");
+        assertThat(Launcher.programOptions("x.jar", "x.jar")).containsExactly("-jar", "x.jar");
+        assertThat(Launcher.programOptions("x.jar", "dev.Main x.jar"))
+                .containsExactly("-cp", "x.jar", "dev.Main");
+        assertThat(Launcher.programOptions("dev", "dev.Main"))
+                .containsExactly("-cp", "dev", "dev.Main");
+    }
+
+    @Test
     void aPatternThatAnOldJavaHasExpandedIsNoticed() {
         assertThat(Launcher.hasExpandedPattern("x.jar put mood ???", "put", "mood", "src"))
                 .isTrue();
