@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -21,10 +20,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A build that fails while a cluster runs from its classes, as with {@code spring-boot:run}. */
+/**
+ * A build that fails while a cluster runs from its classes, as in an IDE or with {@code
+ * spring-boot:run}.
+ */
 class FailedBuildIT {
     @TempDir private Path folder;
     private final List<Integer> ports = RealFolder.freePorts(2);
@@ -59,23 +63,36 @@ class FailedBuildIT {
     }
 
     private RealProcess start(Path classes) throws IOException {
-        String classPath;
-        try (Stream<Path> libraries = Files.list(classes.resolveSibling("lib"))) {
-            classPath =
-                    Stream.concat(Stream.of(classes), libraries)
-                            .map(Path::toString)
-                            .collect(Collectors.joining(File.pathSeparator));
-        }
+        String options =
+                "-cp \"%s\"".formatted(shortenedClassPath(classes).toString().replace('\\', '/'));
+        Path argumentFile = Files.writeString(folder.resolve("arguments"), options);
         String nodes = new ClusterPlan(1).nodesJson(Map.of("n1", ports.getLast()));
         return RealProcess.start(
                 ClusterPlan.JVM_FLAGS,
-                List.of("-cp", classPath, "dev.minidynamo.cli.launch.Launcher"),
+                List.of("@" + argumentFile, "dev.minidynamo.cli.launch.Launcher"),
                 List.of(
                         "--config=" + Files.writeString(folder.resolve("nodes.json"), nodes),
                         "--data-dir=" + folder.resolve("data"),
                         "--listen=127.0.0.1:" + ports.getFirst()),
                 Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString()),
                 folder.resolve("log"));
+    }
+
+    /** Returns a jar that names the class path in its manifest, as IDEs write it. */
+    private Path shortenedClassPath(Path classes) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        try (Stream<Path> libraries = Files.list(classes.resolveSibling("lib"))) {
+            manifest.getMainAttributes()
+                    .putValue(
+                            "Class-Path",
+                            Stream.concat(Stream.of(classes), libraries)
+                                    .map(file -> file.toUri().toString())
+                                    .collect(Collectors.joining(" ")));
+        }
+        Path jar = folder.resolve("classpath.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return jar;
     }
 
     private void restart() throws IOException {
