@@ -87,7 +87,6 @@ void addCommandCache() throws IOException, InterruptedException {
 /** Trains the package's own Java, so that even the first cluster has a cache. */
 void addNodeCache() throws IOException, InterruptedException {
     Path jar = PACKAGE.resolve("lib/app/mini-dynamo.jar");
-    Files.setLastModifiedTime(jar, FileTime.from(FILE_TIME_SECONDS, TimeUnit.SECONDS));
     run(
             PACKAGE.resolve("lib/runtime/bin/java").toString(),
             "-cp",

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,12 @@ final class ProgramUnpacker implements Closeable {
 
     /** A file that names a class of Spring Boot's loader, which the plain jar does not contain. */
     private static final String LOADER = "META-INF/services/java.nio.file.spi.FileSystemProvider";
+
+    /**
+     * The time of all unpacked jars. Java compares it with the time in a class cache, and the cache
+     * of a package must fit whichever copy of the program has been unpacked first.
+     */
+    private static final FileTime FILE_TIME = FileTime.from(Instant.parse("2020-01-01T00:00:00Z"));
 
     private interface Opener {
         InputStream open() throws IOException;
@@ -234,16 +241,13 @@ final class ProgramUnpacker implements Closeable {
                 entry.getValue().writeTo(jar);
             }
         }
-        if (packed != null) {
-            setTimes(folder, Files.getLastModifiedTime(Path.of(packed.getName())));
-        }
+        setTimes(folder);
     }
 
-    /** Java compares the times of the jars with those in a cache, which may come with a package. */
-    private static void setTimes(Path folder, FileTime time) throws IOException {
+    private static void setTimes(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
-                Files.setLastModifiedTime(file, time);
+                Files.setLastModifiedTime(file, FILE_TIME);
             }
         }
     }
