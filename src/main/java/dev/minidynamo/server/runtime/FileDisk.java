@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -59,6 +60,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     private final Path root;
     private final FileChannel lockChannel;
     private final DataDirectoryGuard guard;
+    private final PinnedFiles pinned = new PinnedFiles();
 
     /** The identity of the locked file; null if the file system gives its files none. */
     private final @Nullable Object lockKey;
@@ -72,6 +74,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         this.root = root;
         this.lockChannel = lockChannel;
         this.lockKey = keyOf(root.resolve(DataDirectoryGuard.LOCK));
+        pinned.pin(root.resolve(DataDirectoryGuard.LOCK));
     }
 
     private static @Nullable Object keyOf(Path file) throws IOException {
@@ -198,14 +201,17 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lockChannel.close();
+        try (lockChannel) {
+            pinned.releaseAll();
+        }
     }
 
     @Override
     public DiskFile open(String path) throws IOException {
         Path file = resolve(path);
         requireSameDirectory();
-        return translating(() -> OpenFile.of(file, channel(file, guard.newFileAttributes())));
+        return translating(
+                () -> OpenFile.of(file, channel(file, guard.newFileAttributes()), pinned));
     }
 
     @Override
@@ -234,6 +240,8 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void rename(String from, String to) throws IOException {
+        pinned.release(resolve(from));
+        pinned.release(resolve(to));
         repeatedIfRefused(() ->
                 translating(() ->
                         Files.move(
@@ -245,6 +253,7 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void delete(String path) throws IOException {
+        pinned.release(resolve(path));
         repeatedIfRefused(() -> Files.deleteIfExists(resolve(path)));
     }
 
@@ -352,19 +361,29 @@ public final class FileDisk implements Disk, AutoCloseable {
         private final Path path;
         private final FileChannel channel;
 
-        /** Null on Windows, where a file that is open cannot be replaced. */
+        /** Null on Windows, where the pin keeps the file from being replaced. */
         private final @Nullable ReplacedFileCheck replacement;
 
-        OpenFile(Path path, FileChannel channel, @Nullable ReplacedFileCheck replacement) {
+        private final Closeable pin;
+
+        OpenFile(
+                Path path,
+                FileChannel channel,
+                @Nullable ReplacedFileCheck replacement,
+                Closeable pin) {
             this.path = path;
             this.channel = channel;
             this.replacement = replacement;
+            this.pin = pin;
         }
 
-        static OpenFile of(Path path, FileChannel channel) throws IOException {
+        static OpenFile of(Path path, FileChannel channel, PinnedFiles pinned) throws IOException {
             try {
                 return new OpenFile(
-                        path, channel, isPosix(path) ? ReplacedFileCheck.of(path, channel) : null);
+                        path,
+                        channel,
+                        isPosix(path) ? ReplacedFileCheck.of(path, channel) : null,
+                        pinned.pin(path));
             } catch (IOException e) {
                 channel.close();
                 throw e;
@@ -427,7 +446,9 @@ public final class FileDisk implements Disk, AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            channel.close();
+            try (channel) {
+                pin.close();
+            }
         }
     }
 }

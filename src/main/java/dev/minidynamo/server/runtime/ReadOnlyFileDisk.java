@@ -51,7 +51,8 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
         if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
             throw new IOException(file + " is not a file");
         }
-        return FileDisk.OpenFile.of(file, FileChannel.open(file, StandardOpenOption.READ));
+        return new FileDisk.OpenFile(
+                file, FileChannel.open(file, StandardOpenOption.READ), null, () -> {});
     }
 
     /** Throws if access is denied, so that a closed folder is not taken for an empty one. */

@@ -1,6 +1,7 @@
 package dev.minidynamo.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +230,35 @@ class FileDiskTest {
             assertThatThrownBy(log::sync)
                     .hasMessage(path + " was deleted or replaced while the node ran");
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void onWindowsNoOtherProgramCanDeleteOrReplaceAnOpenFile() throws IOException {
+        Path copy = Files.writeString(directory.resolve("copy"), "a copy");
+        try (DiskFile _ = disk.open("log")) {
+            for (String name : List.of("log", "lock")) {
+                Path path = Path.of(disk.locate(name));
+                assertThatIOException().isThrownBy(() -> Files.delete(path));
+                assertThatIOException()
+                        .isThrownBy(() -> Files.move(path, directory.resolve("moved")));
+                assertThatIOException()
+                        .isThrownBy(
+                                () -> Files.move(copy, path, StandardCopyOption.REPLACE_EXISTING));
+            }
+        }
+        Files.delete(Path.of(disk.locate("log")));
+    }
+
+    @Test
+    void theNodeItselfRenamesAndDeletesItsOpenFiles() throws IOException {
+        try (DiskFile _ = disk.open("clock.tmp");
+                DiskFile _ = disk.open("old");
+                DiskFile _ = disk.open("old")) {
+            disk.rename("clock.tmp", "clock");
+            disk.delete("old");
+        }
+        assertThat(disk.list(".")).contains("clock").doesNotContain("clock.tmp", "old");
     }
 
     @Test

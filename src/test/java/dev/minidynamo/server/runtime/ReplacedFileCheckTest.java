@@ -68,7 +68,8 @@ class ReplacedFileCheckTest {
             throws IOException {
         Path path = Files.createFile(folder.resolve("log"));
         FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
-        try (DiskFile open = new FileDisk.OpenFile(path, channel, new ReplacedFileCheck(file))) {
+        try (DiskFile open =
+                new FileDisk.OpenFile(path, channel, new ReplacedFileCheck(file), () -> {})) {
             open.sync();
             file.fill(7);
             open.sync();
