@@ -8,6 +8,7 @@ import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.LinkFaults;
 
@@ -82,7 +83,7 @@ public class NodeLifecycle implements SmartLifecycle {
     }
 
     private void follow(ClusterConfig.Member moved) {
-        LOG.info("{} has moved to {}.", moved.id(), moved.address());
+        LOG.info("{} has moved to {}.", moved.id(), moved.place());
         transport.move(moved);
     }
 
@@ -124,11 +125,22 @@ public class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        boolean _ =
+        boolean unsynced =
                 loopCaller.await(stopped -> {
                     outageLogTimer.cancel();
-                    node.stop(() -> stopped.accept(true));
+                    node.stop(() -> stopped.accept(node.hasStoppedUnsynced()));
                 });
+        NodeId self = node.options().self();
+        if (unsynced) {
+            LOG.warn(
+                    "Node {} has stopped, but its latest writes may not be on disk, because the"
+                            + " disk is full.",
+                    self);
+        } else if (node.gossip().isMember()) {
+            LOG.info("Node {} has stopped cleanly. Its data is on disk.", self);
+        } else {
+            LOG.info("Node {} has stopped cleanly.", self);
+        }
     }
 
     @Override

@@ -1,24 +1,38 @@
 package dev.minidynamo.server.log;
 
-import dev.minidynamo.server.log.OutageSample.Peer;
+import dev.minidynamo.server.log.OutageSample.Hints;
+import dev.minidynamo.store.hints.EndedHints;
 
 import org.slf4j.event.Level;
 
-/** Logs when this node begins to keep hints for one peer, and when none of them is left. */
+import java.util.Locale;
+
+/**
+ * Logs how many hints this node keeps for one peer, and how they have ended.
+ *
+ * <p>The pause between the lines with a new number doubles. So a demonstration soon shows the right
+ * number, and an outage of a day has only a few dozen lines.
+ */
 final class HintLines {
+    private static final long FIRST_PAUSE_MILLIS = 3_000;
+    private static final long MAX_PAUSE_MILLIS = 3_600_000;
+
     private final LogLines lines;
     private final LineLimiter limiter = new LineLimiter();
 
-    /** Whether the last line has said that hints are kept. */
-    private boolean announced;
+    /** The number of hints in the last line; 0 if that line was about their end. */
+    private long loggedCount;
 
-    /** Whether hints of an outage were kept or delivered since the last line about their end. */
+    private long loggedMillis;
+    private long pauseMillis;
+
+    /** Whether hints of an outage were kept or have ended since the last line about their end. */
     private boolean endIsDue;
 
-    /** The deliveries that a line has counted, or that no line will count. */
-    private long settled;
+    /** The ended hints that a line has counted, or that no line will count. */
+    private EndedHints settled = EndedHints.NONE;
 
-    private long delivered;
+    private EndedHints ended = EndedHints.NONE;
     private long changedMillis;
 
     HintLines(LogLines lines) {
@@ -26,35 +40,62 @@ final class HintLines {
     }
 
     /**
+     * @param awayMillis how long the peer has been away; 0 if it is back or no longer a member
      * @param recovering whether there was an outage lately. A healthy cluster keeps hints too, for
      *     a peer that is slow for a moment, and these are not logged
      */
-    void check(Peer peer, boolean recovering, long nowMillis) {
-        if (peer.hints() > 0 || peer.hintsDelivered() != delivered) {
+    void check(Hints hints, long awayMillis, boolean recovering, long nowMillis) {
+        if (hints.count() > 0 || !hints.ended().equals(ended)) {
             endIsDue |= recovering;
             changedMillis = nowMillis;
         }
-        delivered = peer.hintsDelivered();
-        if (peer.hints() > 0 && peer.isAway() && !announced && limiter.tryAcquire(nowMillis)) {
-            lines.write(
-                    Level.INFO,
-                    "Keeping hints for %s until it is back. Hints so far: %,d.",
-                    peer.id(),
-                    peer.hints());
-            announced = true;
-            endIsDue = true;
-        } else if (peer.hints() == 0 && endIsDue && limiter.tryAcquire(nowMillis)) {
-            lines.write(
-                    Level.INFO,
-                    "No hints for %s are left. Delivered: %,d.%s",
-                    peer.id(),
-                    delivered - settled,
-                    LogLines.delay(nowMillis - changedMillis));
-            announced = false;
-            endIsDue = false;
+        ended = hints.ended();
+        if (hints.count() == 0) {
+            if (endIsDue && limiter.tryAcquire(nowMillis)) {
+                logEnd(hints, nowMillis);
+            }
+        } else if (loggedCount == 0) {
+            if (awayMillis > 0 && limiter.tryAcquire(nowMillis)) {
+                logCount(hints, FIRST_PAUSE_MILLIS, nowMillis);
+            }
+        } else if (hints.count() != loggedCount
+                // The pause has to lie within one outage, or a flapping peer would flood the log.
+                && Math.min(awayMillis, nowMillis - loggedMillis) >= pauseMillis) {
+            logCount(hints, Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS), nowMillis);
         }
         if (!endIsDue) {
-            settled = delivered;
+            settled = ended;
         }
+    }
+
+    private void logCount(Hints hints, long nextPauseMillis, long nowMillis) {
+        lines.write(
+                Level.INFO,
+                "Keeping hints for %s until it is back. Hints so far: %,d.",
+                hints.target(),
+                hints.count());
+        loggedCount = hints.count();
+        loggedMillis = nowMillis;
+        pauseMillis = nextPauseMillis;
+        endIsDue = true;
+    }
+
+    private void logEnd(Hints hints, long nowMillis) {
+        EndedHints counts = ended.since(settled);
+        lines.write(
+                Level.INFO,
+                "No hints for %s are left. Delivered: %,d.%s%s%s%s",
+                hints.target(),
+                counts.delivered(),
+                ifAny("Dropped", counts.dropped()),
+                ifAny("Expired", counts.expired()),
+                ifAny("Taken over after the removal of " + hints.target(), counts.takenOver()),
+                LogLines.delay(nowMillis - changedMillis));
+        loggedCount = 0;
+        endIsDue = false;
+    }
+
+    private static String ifAny(String label, long count) {
+        return count == 0 ? "" : String.format(Locale.ROOT, " %s: %,d.", label, count);
     }
 }

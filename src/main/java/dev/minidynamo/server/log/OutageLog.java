@@ -1,6 +1,7 @@
 package dev.minidynamo.server.log;
 
 import dev.minidynamo.server.log.OutageSample.Counter;
+import dev.minidynamo.server.log.OutageSample.Hints;
 import dev.minidynamo.server.log.OutageSample.Peer;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.NodeId;
@@ -100,9 +101,9 @@ public final class OutageLog {
 
         problems.check(sample.problems(), nowMillis);
         checkMemory(sample, nowMillis);
-        for (Peer peer : sample.peers()) {
-            hints.computeIfAbsent(peer.id(), _ -> new HintLines(lines))
-                    .check(peer, recovering, nowMillis);
+        for (Hints kept : sample.hints()) {
+            hints.computeIfAbsent(kept.target(), _ -> new HintLines(lines))
+                    .check(kept, sample.awayMillis(kept.target()), recovering, nowMillis);
         }
         for (Counter counter : sample.counters()) {
             counters.computeIfAbsent(counter.subject(), _ -> new CounterLines(lines))
@@ -113,7 +114,6 @@ public final class OutageLog {
     private void forgetFormerMembers(OutageSample sample) {
         List<NodeId> members = sample.peers().stream().map(Peer::id).toList();
         peers.keySet().retainAll(members);
-        hints.keySet().retainAll(members);
         counters.keySet().retainAll(sample.counters().stream().map(Counter::subject).toList());
     }
 

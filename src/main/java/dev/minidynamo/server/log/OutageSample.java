@@ -5,6 +5,7 @@ import dev.minidynamo.store.NodeProblem;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
+import dev.minidynamo.store.hints.EndedHints;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.membership.heartbeat.FailureDetectorStatus;
@@ -12,7 +13,8 @@ import dev.minidynamo.store.model.NodeId;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The part of a node's status that {@link OutageLog} reports.
@@ -21,6 +23,7 @@ import java.util.Optional;
  */
 record OutageSample(
         List<Peer> peers,
+        List<Hints> hints,
         List<Counter> counters,
         List<NodeProblem> problems,
         boolean catchingUp,
@@ -28,7 +31,7 @@ record OutageSample(
         long keys) {
 
     /**
-     * A peer, and the hints that this node keeps for it.
+     * Another member of the ring.
      *
      * @param whyUnreachable why the last failed request has failed; may be empty
      */
@@ -37,9 +40,7 @@ record OutageSample(
             Liveness liveness,
             long silentMillis,
             long timesDown,
-            String whyUnreachable,
-            long hints,
-            long hintsDelivered) {
+            String whyUnreachable) {
 
         /** Nodes that are stopped together do not report each other within this time. */
         private static final long STOP_MILLIS = 2_000;
@@ -49,6 +50,9 @@ record OutageSample(
             return liveness == Liveness.DOWN && silentMillis >= STOP_MILLIS;
         }
     }
+
+    /** The hints for a member, or for a former member: those that are kept, and all others. */
+    record Hints(NodeId target, long count, EndedHints ended) {}
 
     /**
      * A counter whose increases are logged.
@@ -73,6 +77,14 @@ record OutageSample(
         static Counter ofFailures(String subject, long total) {
             return new Counter(Kind.FAILURES, subject, total, false);
         }
+    }
+
+    /** Returns how long a member has been {@linkplain Peer#isAway away}; 0 if it is not. */
+    long awayMillis(NodeId node) {
+        return peers.stream()
+                .filter(peer -> peer.id().equals(node) && peer.isAway())
+                .mapToLong(Peer::silentMillis)
+                .sum();
     }
 
     static OutageSample of(Node node) {
@@ -103,9 +115,8 @@ record OutageSample(
                         repair.totalPulled(),
                         catchingUp || repair.pullingMany()));
         return new OutageSample(
-                status.failureDetector().peers().stream()
-                        .map(peer -> peerOf(node, peer, status.hints()))
-                        .toList(),
+                status.failureDetector().peers().stream().map(peer -> peerOf(node, peer)).toList(),
+                hintsOf(status.hints(), node.hints().ended()),
                 counters,
                 status.problems(),
                 catchingUp,
@@ -113,17 +124,23 @@ record OutageSample(
                 status.store().liveKeys());
     }
 
-    private static Peer peerOf(Node node, FailureDetectorStatus.Peer peer, HintStatus allHints) {
-        Optional<HintStatus.Target> hints =
-                allHints.targets().stream().filter(of -> of.target().equals(peer.id())).findAny();
+    private static Peer peerOf(Node node, FailureDetectorStatus.Peer peer) {
         return new Peer(
                 peer.id(),
                 peer.liveness(),
                 peer.silentMillis(),
                 peer.timesDown(),
-                node.failureDetector().peer(peer.id()).lastFailureDetail(),
-                hints.map(HintStatus.Target::count).orElse(0L),
-                hints.map(HintStatus.Target::delivered).orElse(0L));
+                node.failureDetector().peer(peer.id()).lastFailureDetail());
+    }
+
+    private static List<Hints> hintsOf(HintStatus kept, Map<NodeId, EndedHints> ended) {
+        Map<NodeId, Hints> all = new TreeMap<>();
+        ended.forEach((id, counts) -> all.put(id, new Hints(id, 0, counts)));
+        for (HintStatus.Target target : kept.targets()) {
+            NodeId id = target.target();
+            all.put(id, new Hints(id, target.count(), ended.getOrDefault(id, EndedHints.NONE)));
+        }
+        return List.copyOf(all.values());
     }
 
     private static List<Counter> ofRequests(List<ModeStatus> modes) {

@@ -56,8 +56,8 @@ public final class HintManager {
 
     private boolean paused;
 
-    /** The number of hints moved to this node's store, because their target left the ring. */
-    private long adopted;
+    /** Kept after the log of a former member is deleted, so that the end can be reported. */
+    private final Map<NodeId, EndedHints> ended = new TreeMap<>();
 
     private final DiskWorker worker;
     private final Map<NodeId, Target> targets = new TreeMap<>();
@@ -119,8 +119,8 @@ public final class HintManager {
         }
 
         @Override
-        public void onAdopted() {
-            adopted++;
+        public void onEnded(EndedHints hint) {
+            ended.merge(id, hint, EndedHints::plus);
         }
 
         @Override
@@ -407,8 +407,18 @@ public final class HintManager {
                 list.stream().mapToLong(HintStatus.Target::logBytes).sum(),
                 paused,
                 list,
-                adopted,
+                ended.values().stream().mapToLong(EndedHints::takenOver).sum(),
                 options.off());
+    }
+
+    /** Returns the hints that have ended since this node started, also for former members. */
+    public Map<NodeId, EndedHints> ended() {
+        return new TreeMap<>(ended);
+    }
+
+    /** Whether closing has left hints unsynced, because the disk is full. */
+    public boolean hasClosedUnsynced() {
+        return queues().stream().anyMatch(hints -> hints.cells.hasClosedUnsynced());
     }
 
     /** Stops delivery and closes the logs. The hints stay on disk. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.server.log.OutageSample.Counter;
 import dev.minidynamo.server.log.OutageSample.Counter.Kind;
+import dev.minidynamo.server.log.OutageSample.Hints;
 import dev.minidynamo.server.log.OutageSample.Peer;
 import dev.minidynamo.store.NodeProblem;
+import dev.minidynamo.store.hints.EndedHints;
 import dev.minidynamo.store.membership.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -34,6 +36,9 @@ class OutageLogTest {
     private long timesDown;
     private long hints;
     private long delivered;
+    private long dropped;
+    private long expired;
+    private long takenOver;
     private long failures;
     private long repairs;
     private boolean repairsUnderWay;
@@ -46,7 +51,8 @@ class OutageLogTest {
         for (int i = 0; i < seconds; i++) {
             silentMillis = liveness == Liveness.UP ? 0 : silentMillis + 1_000;
             NodeId id = new NodeId("n3");
-            Peer peer = new Peer(id, liveness, silentMillis, timesDown, "why", hints, delivered);
+            Peer peer = new Peer(id, liveness, silentMillis, timesDown, "why");
+            EndedHints ended = new EndedHints(delivered, dropped, expired, takenOver);
             List<Counter> counters =
                     List.of(
                             Counter.ofFailures("Failed", failures),
@@ -54,6 +60,7 @@ class OutageLogTest {
             log.check(
                     new OutageSample(
                             isMember ? List.of(peer) : List.of(),
+                            List.of(new Hints(id, hints, ended)),
                             counters,
                             problems,
                             catchingUp,
@@ -268,28 +275,92 @@ class OutageLogTest {
     }
 
     @Test
-    void hintsThatAreDroppedHaveAnEndToo() {
-        hints = 3;
-        peerIs(Liveness.DOWN, 5);
-        hints = 0;
-        pass(1);
-
-        assertThat(lines).endsWith("INFO No hints for n3 are left. Delivered: 0.");
+    void theNumberOfHintsIsFollowedWithPausesThatDoubleAndBeginAnewInEachOutage() {
+        peerIs(Liveness.UP, 1);
+        for (int outage = 0; outage < 2; outage++) {
+            lines.clear();
+            peerIs(Liveness.DOWN, 5);
+            for (int second = 0; second < 12; second++) {
+                hints += 100;
+                pass(1);
+            }
+            pass(600);
+            assertThat(linesWith("Keeping").stream().map(line -> line.split("far: ", 2)[1]))
+                    .containsExactly("100.", "400.", "1,000.", "1,200.");
+            deliverHints();
+            peerIs(Liveness.UP, 1);
+        }
     }
 
     @Test
-    void deliveriesCountAnewForAMemberThatHasJoinedAgain() {
-        start(null, 1);
-        delivered = 9;
-        pass(5);
-        isMember = false;
-        pass(1);
-        isMember = true;
-        delivered = 2;
+    void hintsThatGrowForADayHaveAFewDozenLines() {
+        peerIs(Liveness.DOWN, 5);
+        for (int second = 0; second < 24 * 3_600; second++) {
+            hints++;
+            pass(1);
+        }
+        pass(3_600);
+
+        assertThat(linesWith("Keeping"))
+                .hasSizeBetween(24, 36)
+                .last()
+                .asString()
+                .endsWith("86,400.");
+    }
+
+    @Test
+    void growingHintsForAFlappingPeerDoNotFloodTheLog() {
+        for (int i = 0; i < 360; i++) {
+            deliverHints();
+            peerIs(Liveness.UP, 5);
+            peerIs(Liveness.DOWN, 0);
+            for (int second = 0; second < 5; second++) {
+                hints += 1 + i;
+                pass(1);
+            }
+        }
+
+        assertThat(linesWith("ints for n3")).as("in an hour").hasSizeLessThan(110);
+    }
+
+    @Test
+    void theLastLineCountsEachWayInWhichHintsHaveEnded() {
+        hints = 6;
+        peerIs(Liveness.DOWN, 5);
+        hints = 0;
+        delivered = 1;
+        dropped = 2;
+        expired = 3;
         pass(1);
 
-        assertThat(linesWith("Delivered").stream().map(OutageLogTest::deliveredIn))
-                .containsExactly(9L, 2L);
+        assertThat(lines)
+                .endsWith("INFO No hints for n3 are left. Delivered: 1. Dropped: 2. Expired: 3.");
+    }
+
+    @Test
+    void theHintsForARemovedMemberHaveAnEndAndCountAnewIfItJoinsAgain() {
+        hints = 1_200;
+        peerIs(Liveness.DOWN, 5);
+        isMember = false;
+        hints = 700;
+        takenOver = 500;
+        pass(10);
+        hints = 0;
+        takenOver = 1_200;
+        pass(1);
+        isMember = true;
+        hints = 2;
+        pass(1);
+        deliverHints();
+        pass(1);
+
+        assertThat(linesWith("ints for n3"))
+                .containsExactly(
+                        "INFO Keeping hints for n3 until it is back. Hints so far: 1,200.",
+                        "INFO No hints for n3 are left. Delivered: 0. Taken over after the removal"
+                                + " of n3: 1,200.",
+                        "INFO Keeping hints for n3 until it is back. Hints so far: 2.",
+                        "INFO No hints for n3 are left. Delivered: 2.");
     }
 
     @Test

@@ -88,6 +88,7 @@ class HintDeliveryTest {
         assertThat(fixture.status(N2).expired()).isEqualTo(1);
         assertThat(fixture.lost(Loss.EXPIRED)).isEqualTo(1);
         assertThat(fixture.store(N2, "k", old)).matches(r -> r.isRefusal(Reason.OVERLOADED));
+        assertThat(fixture.hints().ended()).containsEntry(N2, new EndedHints(1, 0, 1, 0));
     }
 
     @Test

@@ -43,6 +43,7 @@ class HintRemovalTest {
         assertThat(fixture.hints().status().adopted()).isEqualTo(5);
         assertThat(fixture.hints().status().count()).isEqualTo(7);
         assertThat(fixture.disk.list("hints")).containsExactly("n3");
+        assertThat(fixture.hints().ended()).containsEntry(N2, new EndedHints(0, 0, 0, 5));
         fixture.losePower();
         assertThat(fixture.start()).isTrue();
         assertThat(fixture.hints().status().count()).isEqualTo(7);
@@ -57,6 +58,7 @@ class HintRemovalTest {
         fixture.target(N2).alive = true;
         assertThat(fixture.drained(10_000)).isTrue();
         assertThat(fixture.target(N2).writes).isZero();
+        assertThat(fixture.hints().ended()).containsEntry(N2, new EndedHints(0, 5, 0, 0));
         fixture.target(N2).alive = false;
         fixture.loop.runFor(10_000);
         fixture.storeMany(N2, 5, 8);
@@ -171,6 +173,7 @@ class HintRemovalTest {
                         : null);
         fixture.hints().find(Key.utf8("k"));
         assertThat(fixture.lost(Loss.DAMAGED)).isEqualTo(1);
+        assertThat(fixture.hints().ended()).containsEntry(N2, new EndedHints(0, 1, 0, 0));
         fixture.loop.runFor(60_000);
         fixture.target(N2).alive = true;
         assertDeliversNothingAfterTheGrace(fixture);

@@ -65,6 +65,7 @@ public final class SegmentedLog {
     private boolean busy;
     private long busySinceNanos;
     private boolean failed;
+    private boolean closedUnsynced;
     private @Nullable Runnable afterClose;
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
@@ -456,8 +457,20 @@ public final class SegmentedLog {
         if (done != null) {
             busy = true;
             Runnable close = () -> closeLater(List.copyOf(readers.values()), done);
+            Runnable closeUnsynced =
+                    () -> {
+                        closedUnsynced = !isSynced();
+                        close.run();
+                    };
             worker.submit(
-                    writer::sync, nanos -> close.run(), failure -> syncFailed(failure, close));
+                    writer::sync,
+                    nanos -> close.run(),
+                    failure -> syncFailed(failure, closeUnsynced));
         }
+    }
+
+    /** Whether {@link #close} has left acknowledged records unsynced, because the disk is full. */
+    public boolean hasClosedUnsynced() {
+        return closedUnsynced;
     }
 }
