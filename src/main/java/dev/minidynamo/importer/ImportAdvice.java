@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Tries the answers to a question before the user sees them. It completes each by the key and the
@@ -38,10 +39,40 @@ public final class ImportAdvice {
     public static ImportQuestion tried(
             ImportQuestion question, ImportOptions asked, ImportTrials trials) throws IOException {
         ImportAdvice advice = new ImportAdvice(trials);
-        List<Way> ways = advice.ways(ImportQuestion.answersOf(question), asked, 1);
+        List<Way> ways =
+                advice.withAllArrays(
+                        advice.ways(ImportQuestion.answersOf(question), asked, 1), asked);
         return new ImportQuestion(
                 question.sentence() + (ways.isEmpty() ? advice.failure : ways.getFirst().obstacles),
                 ways.reversed().stream().map(way -> toAnswer(way, asked)).toList());
+    }
+
+    /**
+     * Adds the answer that stores each member of the object under its name, if the best answer so
+     * far leaves other arrays out. If those have most of the records, as in an object with an array
+     * for each group, the new answer is the best. Answers that lose most records are then shown
+     * only to a user who has chosen their key.
+     */
+    private List<Way> withAllArrays(List<Way> ways, ImportOptions asked) throws IOException {
+        if (ways.isEmpty()
+                || asked.has(ImportOption.ARRAY)
+                || !ways.getFirst().result.ledger().has(LineLedger.Reason.OTHER_ARRAY)) {
+            return ways;
+        }
+        Way all = follow(JsonLayout.byNames(asked), asked, MAX_STEPS);
+        if (all == null || all.result.harmed() > 0) {
+            return ways;
+        }
+        if (!leavesOutMost(ways.getFirst())) {
+            return Stream.concat(ways.stream(), Stream.of(all)).toList();
+        }
+        Stream<Way> others =
+                ways.stream().filter(way -> asked.choosesKeys() || !leavesOutMost(way));
+        return Stream.concat(Stream.of(all), others).toList();
+    }
+
+    private static boolean leavesOutMost(Way way) {
+        return way.result.ledger().count(LineLedger.Reason.OTHER_ARRAY) > way.result.check().keys();
     }
 
     /** Returns the answers that work, the best first. */

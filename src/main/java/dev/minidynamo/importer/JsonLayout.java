@@ -256,12 +256,15 @@ final class JsonLayout implements RecordLayout {
                 && inner.stream().distinct().count() * 3 <= inner.size() * 2L;
     }
 
+    static Answer byNames(ImportOptions chosen) {
+        return new Answer(
+                "store each member of the object under its name",
+                chosen.withoutKey().with(ImportOption.KEY_NAMES, ImportOptions.ON));
+    }
+
     private List<Answer> suggestions(ImportOptions chosen) {
         if (looksLikeNames()) {
-            return List.of(
-                    new Answer(
-                            "store each member of the object under its name",
-                            chosen.withoutKey().with(ImportOption.KEY_NAMES, ImportOptions.ON)));
+            return List.of(byNames(chosen));
         }
         if (candidates().isEmpty()) {
             return List.of(new Answer("store each record", chosen));

@@ -330,11 +330,11 @@ class ImportFileTest {
                 arguments(
                         "{\"a\":[{\"id\":1}],\"b\":[{\"id\":2}]}",
                         "where the records are",
-                        "array=[b] or array=[a]"),
+                        "key-names=[true] or array=[b] or array=[a]"),
                 arguments(
                         "{\"a\":[" + many + "],\"b\":{\"c\":[{\"id\":2}]}}",
                         "in \"a\", and in \"b.c\"",
-                        "array=[b.c] or array=[a]"),
+                        "key-names=[true] or array=[b.c] or array=[a]"),
                 arguments(
                         "{\"id\":1,\"a\":[{\"id\":2}]}",
                         "and at the top",

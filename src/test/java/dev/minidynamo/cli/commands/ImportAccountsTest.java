@@ -14,7 +14,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -236,5 +238,34 @@ class ImportAccountsTest extends CommandLineFixture {
         await().until(() -> stored().containsKey("a"));
         producer.close();
         assertThat(status.get()).as("%s", err).isZero();
+    }
+
+    private static String groups(int... sizes) {
+        return IntStream.range(0, sizes.length)
+                .mapToObj(group ->
+                        IntStream.range(0, sizes[group])
+                                .mapToObj(i -> "{\"verse\":" + i + "}")
+                                .collect(Collectors.joining(",", "\"g" + group + "\":[", "]")))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--json", "--key=verse", "--key-number"})
+    void theCommandThatIsAdvisedForAnArrayPerGroupKeepsAllGroups(String flag) throws IOException {
+        String file = groups(2, 3, 4, 5);
+
+        assertThat(follow(command(file, flag), file)).contains("--key-names");
+
+        assertThat(stored()).containsOnlyKeys("g0", "g1", "g2", "g3");
+        assertThat(stored().get("g3")).contains("{\"verse\":4}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, --key-names", "20, --array=g0"})
+    void theSuggestionThatKeepsAllArraysComesFirst(int firstSize, String typed) throws IOException {
+        assertThat(runAnew(command(groups(firstSize, 3, 4)))).isEqualTo(2);
+
+        assertThat(err.toString().split(" To ", 3)[1]).contains("--key-names");
+        assertThat(err.toString()).contains("type: import " + typed);
     }
 }
