@@ -2,6 +2,8 @@ package dev.minidynamo.client;
 
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.NodeReport;
+import dev.minidynamo.api.OtherLoopback;
+import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -19,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -49,6 +53,9 @@ public final class NodeClient implements ClientRuntime {
     private final String scheme;
     private final @Nullable String secret;
     private final @Nullable String apiToken;
+
+    /** Where each server on localhost has last answered, because a refusal is slow on Windows. */
+    private final Map<String, String> urlsThatAnswered = new ConcurrentHashMap<>();
 
     public NodeClient(
             @Nullable String secret, @Nullable String apiToken, @Nullable SSLContext tls) {
@@ -198,7 +205,48 @@ public final class NodeClient implements ClientRuntime {
             Map<String, String> headers,
             Duration timeout)
             throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(address) + path));
+        if (Member.isPlaceholder(address)) {
+            String why = "its address is not known";
+            throw new IOException(why, new ConnectException(why));
+        }
+        String url = url(address);
+        String first = urlsThatAnswered.getOrDefault(url, url);
+        try {
+            return sendTo(first, method, path, body, headers, timeout);
+        } catch (IOException failure) {
+            String second = first.equals(url) ? atOtherLoopback(url) : url;
+            if (second == null || !isRefused(failure)) {
+                throw failure;
+            }
+            try {
+                Response response = sendTo(second, method, path, body, headers, timeout);
+                urlsThatAnswered.put(url, second);
+                return response;
+            } catch (IOException alsoThere) {
+                // A second refusal may only say that this system lacks IPv6.
+                throw isRefused(alsoThere) ? failure : alsoThere;
+            }
+        }
+    }
+
+    private static boolean isRefused(IOException failure) {
+        return failure.getCause() instanceof ConnectException;
+    }
+
+    private static @Nullable String atOtherLoopback(String url) {
+        String other = OtherLoopback.of(URI.create(url).getHost());
+        return other == null ? null : url.replaceFirst("(?i)localhost", other);
+    }
+
+    private Response sendTo(
+            String url,
+            String method,
+            String path,
+            @Nullable Body body,
+            Map<String, String> headers,
+            Duration timeout)
+            throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
         if (body == null) {
             request.method(method, BodyPublishers.noBody());
         } else {

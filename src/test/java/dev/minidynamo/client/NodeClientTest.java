@@ -1,10 +1,22 @@
 package dev.minidynamo.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
+
+import dev.minidynamo.api.OtherLoopback;
+import dev.minidynamo.server.replication.HttpConnection;
+
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
 
 class NodeClientTest {
@@ -14,5 +26,35 @@ class NodeClientTest {
     void aCommandMayConnectForAThirdOfItsTimeoutAndAtLeastThreeSeconds(int timeout, int seconds) {
         assertThat(NodeClient.ofCommand(null, Duration.ofSeconds(timeout)).connectTimeout())
                 .hasSeconds(seconds);
+    }
+
+    @Test
+    void aServerIsFoundAtTheLoopbackAddressThatJavaDoesNotTry() throws IOException {
+        InetAddress other = InetAddress.getByName(OtherLoopback.of("localhost"));
+        assertThat(other).isNotEqualTo(InetAddress.getByName("localhost"));
+        assumeTrue(NetworkInterface.getByInetAddress(other) != null, "this system lacks " + other);
+        HttpServer server = HttpServer.create(new InetSocketAddress(other, 0), 0);
+        server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        server.start();
+        int port = server.getAddress().getPort();
+        NodeClient client = NodeClient.ofCommand(null, Duration.ofSeconds(10));
+        try {
+            assertThat(client.isHealthy("localhost:" + port)).isTrue();
+            assertThat(client.isHealthy("localhost:" + port)).as("the second time").isTrue();
+            HttpConnection.connect("localhost", port, null).close();
+        } finally {
+            server.stop(0);
+        }
+        assertThat(client.isHealthy("localhost:" + port)).isFalse();
+    }
+
+    @Test
+    void thePlaceholderOfAnAddressIsNeitherLookedUpNorNamed() {
+        NodeClient client = NodeClient.ofCommand(null, Duration.ofSeconds(10));
+
+        assertThatIOException()
+                .isThrownBy(() ->
+                        client.send("GET", "http://c.invalid:1", "/", null, Duration.ofSeconds(1)))
+                .withMessage("its address is not known");
     }
 }

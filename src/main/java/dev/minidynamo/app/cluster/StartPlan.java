@@ -165,7 +165,8 @@ record StartPlan(
         for (Member node : before) {
             if (!file.ids().contains(node.id())) {
                 HostPort free =
-                        moved && folders.contains(node.id())
+                        (moved || Member.isPlaceholder(node.address()))
+                                        && folders.contains(node.id())
                                 ? freePortAfter.apply(
                                         Stream.concat(nodes.stream(), file.nodes().stream())
                                                 .toList())

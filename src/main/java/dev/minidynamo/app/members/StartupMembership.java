@@ -150,7 +150,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
             throw CommandException.invalidValue(
                     "id",
                     id.value(),
-                    "a new name, because the node at " + self.address() + " already has this one");
+                    "a new name, because the node at " + self.place() + " already has this one");
         }
         return new StartupMembership(cluster, Source.MEMBERS, self, !member);
     }

@@ -2,6 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import picocli.CommandLine.Command;
 
@@ -33,7 +34,7 @@ public final class NodesCommand extends AbstractRingCommand {
             printEscaped(
                     row.formatted(
                             node.id(),
-                            node.addr(),
+                            Member.shown(node.addr()),
                             Math.round(node.ownership() * 100) + " %",
                             !node.answers() ? "no answer" : node.leaving() ? "leaving" : "up",
                             RemainingMoves.of(List.of(node)).describe()));

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.api.EncodedKey;
 import dev.minidynamo.api.MembersReport;
 import dev.minidynamo.client.ServerAnswer;
+import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -74,9 +75,11 @@ final class RemoveNodeCommand extends AbstractRingCommand {
         }
         // The client may know only the address of the leaving node, which ends soon. So it also
         // gets the addresses of the other members.
-        before.forEach(node ->
-                client.addServer(
-                        CommandClient.withSchemeOf(client.urls().getFirst(), node.addr())));
+        before.stream()
+                .filter(node -> !Member.isPlaceholder(node.addr()))
+                .forEach(node ->
+                        client.addServer(
+                                CommandClient.withSchemeOf(client.urls().getFirst(), node.addr())));
         printLine(
                 dead
                         ? names()

@@ -316,6 +316,7 @@ public final class StatusCommand extends AbstractRingCommand {
                         "node", "address", "state", "hints", "pulled", "log bytes", "version"));
         for (Map<String, @Nullable Object> row : rows) {
             Map<String, @Nullable Object> shown = new LinkedHashMap<>(row);
+            shown.put("url", Member.shown(String.valueOf(row.get("url"))));
             String progress = "";
             if (shown.remove(CATCHING_UP) instanceof CatchUp catchUp) {
                 shown.put("state", NodeLag.CATCHING_UP);

@@ -110,7 +110,7 @@ public final class LocalNodeRingView {
                     + " is not a member of the ring, so it serves no keys; send the request to a"
                     + " member, or "
                     + (hasAgreedRing
-                            ? "add this node with \"mini-dynamo nodes add\""
+                            ? adviceToJoin(members)
                             : "wait until this node has learned the current ring");
         }
         String bypassed = bypassProblem();
@@ -122,5 +122,11 @@ public final class LocalNodeRingView {
                     + " it has learned their ring, and compare the nodes.json files if it does not";
         }
         return bypassed;
+    }
+
+    private static String adviceToJoin(Membership members) {
+        String byFile = "restart every member with a nodes.json that lists this node, or ";
+        return (members.membersFromFile() ? byFile : "")
+                + "add this node with \"mini-dynamo nodes add --addr=HOST:PORT\"";
     }
 }

@@ -1,5 +1,7 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.api.OtherLoopback;
+
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -13,10 +15,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -76,6 +80,23 @@ public final class HttpConnection implements AutoCloseable {
     /** Opens a connection. If this throws, no request has been sent. */
     public static HttpConnection connect(String host, int port, @Nullable SSLContext tls)
             throws IOException {
+        try {
+            return connect(host, host, port, tls);
+        } catch (SocketException refused) {
+            String other = OtherLoopback.of(host);
+            if (other == null) {
+                throw refused;
+            }
+            try {
+                return connect(host, other, port, tls);
+            } catch (SocketException | UnsupportedAddressTypeException alsoThere) {
+                throw refused; // The other failure may only say that this system lacks IPv6.
+            }
+        }
+    }
+
+    private static HttpConnection connect(
+            String name, String host, int port, @Nullable SSLContext tls) throws IOException {
         Socket socket =
                 SocketChannel.open().socket(); // ignores proxies, and reads with one system call
         try {
@@ -85,7 +106,7 @@ public final class HttpConnection implements AutoCloseable {
                 throw new IOException("the host name " + host + " is unknown");
             }
             socket.connect(address, CONNECT_TIMEOUT_MILLIS);
-            Socket used = tls == null ? socket : startTls(socket, host, port, tls);
+            Socket used = tls == null ? socket : startTls(socket, name, port, tls);
             return new HttpConnection(used, socket);
         } catch (IOException | RuntimeException e) {
             socket.close();

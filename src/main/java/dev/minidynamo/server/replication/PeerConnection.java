@@ -59,6 +59,9 @@ final class PeerConnection {
 
         /** There was no valid answer. Each request of the batch gets the reply {@code failure}. */
         record Unanswered(Reply failure) implements Result {}
+
+        /** Another node has answered in place of the peer, as {@code detail} says. */
+        record Misdirected(String detail) implements Result {}
     }
 
     PeerConnection(Member peer, UUID process, @Nullable String secret, @Nullable SSLContext tls) {
@@ -87,6 +90,10 @@ final class PeerConnection {
     }
 
     Result post(BatchHeader header, List<PendingPeerRequest> requests) {
+        if (Member.isPlaceholder(address)) {
+            String why = "nodes.json does not list " + peer + ", and another node has its address";
+            return new Result.Unanswered(new Reply.Failed(Reply.Failure.UNREACHABLE, why));
+        }
         try {
             HttpConnection current = connection();
             if (current == null) {
@@ -163,7 +170,7 @@ final class PeerConnection {
         BatchAnswer answer = BatchCodec.decodeAnswer(response.body());
         if (answer instanceof BatchAnswer.Replies(BatchHeader from, List<Reply> replies)) {
             if (!from.sender().equals(peer)) {
-                return broken(
+                return new Result.Misdirected(
                         "%s answered at the address of %s; check the addresses in nodes.json"
                                 .formatted(from.sender(), peer));
             }

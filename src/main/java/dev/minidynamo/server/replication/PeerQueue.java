@@ -1,6 +1,7 @@
 package dev.minidynamo.server.replication;
 
 import dev.minidynamo.server.replication.PeerConnection.Result.Answered;
+import dev.minidynamo.server.replication.PeerConnection.Result.Misdirected;
 import dev.minidynamo.server.replication.PeerConnection.Result.Unanswered;
 import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -205,6 +206,11 @@ final class PeerQueue {
                 switch (result) {
                     case Unanswered(Reply failure) ->
                             batch.forEach(pending -> pending.answer(failure));
+                    case Misdirected(String detail) -> {
+                        context.mismatchedPeers.misdirected(peer, detail);
+                        Reply failure = new Reply.Failed(Failure.BROKEN, detail);
+                        batch.forEach(pending -> pending.answer(failure));
+                    }
                     case Answered answered -> onAnswer(batch, answered);
                 }
             });

@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
  * The peers that refuse this node's requests, because their ring has other members or settings. A
  * peer is logged once, but only if it still refuses requests after a few seconds, because a normal
  * change of the ring takes a moment to reach all nodes.
+ *
+ * <p>A refusal does not name its sender. So it may come from another node that has the peer's
+ * address, which only the exchange of rings after the refusal reveals.
  */
 final class RingMismatchTracker {
 
@@ -26,7 +29,12 @@ final class RingMismatchTracker {
 
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> firstRefusalNanos = new TreeMap<>();
-    private final Set<NodeId> logged = new TreeSet<>();
+
+    /** For a peer that refuses, a sentence about the other node that has answered in its place. */
+    private final Map<NodeId, String> misdirections = new TreeMap<>();
+
+    /** For each peer that a warning has named, the line that ends this warning. */
+    private final Map<NodeId, String> closingLines = new TreeMap<>();
 
     RingMismatchTracker(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -36,24 +44,41 @@ final class RingMismatchTracker {
     void refused(NodeId peer, String description) {
         long now = nanoClock.getAsLong();
         Long first = firstRefusalNanos.putIfAbsent(peer, now);
-        if (first != null && now - first >= WARN_AFTER_NANOS && logged.add(peer)) {
+        if (first == null || now - first < WARN_AFTER_NANOS || closingLines.containsKey(peer)) {
+            return;
+        }
+        String misdirection = misdirections.get(peer);
+        if (misdirection == null) {
             LOG.warn(
                     "{}. The nodes refuse each other's requests until their rings are equal.",
                     description);
+            closingLines.put(peer, peer + " now has the same ring as this node.");
+        } else {
+            LOG.warn("{}, and restart each node that runs with other addresses.", misdirection);
+            closingLines.put(peer, peer + " answers at its address now.");
+        }
+    }
+
+    /** Records that another node has answered at the address of a peer. */
+    void misdirected(NodeId peer, String description) {
+        if (firstRefusalNanos.containsKey(peer)) {
+            misdirections.put(peer, description);
         }
     }
 
     void accepted(NodeId peer) {
-        if (!firstRefusalNanos.isEmpty()
-                && firstRefusalNanos.remove(peer) != null
-                && logged.remove(peer)) {
-            LOG.info("{} now has the same ring as this node.", peer);
+        if (firstRefusalNanos.containsKey(peer)) {
+            if (closingLines.containsKey(peer)) {
+                LOG.info("{}", closingLines.get(peer));
+            }
+            forget(peer);
         }
     }
 
     void forget(NodeId peer) {
         firstRefusalNanos.remove(peer);
-        logged.remove(peer);
+        misdirections.remove(peer);
+        closingLines.remove(peer);
     }
 
     Set<NodeId> peers() {

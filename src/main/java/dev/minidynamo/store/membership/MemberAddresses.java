@@ -354,7 +354,7 @@ public final class MemberAddresses implements PeerRoutes {
             if (theirs != null
                     && failureDetector.isUp(id)
                     && !theirs.address().equals(addressOf(member))) {
-                others.put(id, theirs.address());
+                others.put(id, theirs.place());
             }
         }
         return others;
@@ -458,7 +458,7 @@ public final class MemberAddresses implements PeerRoutes {
             }
             Member thisNode = peer.entryOf(self);
             if (peer.destination == Destination.ELSEWHERE && thisNode != null) {
-                elsewhere.add(thisNode.address());
+                elsewhere.add(thisNode.place());
             }
         }
         return elsewhere.isEmpty() ? null : elsewhere.getFirst();

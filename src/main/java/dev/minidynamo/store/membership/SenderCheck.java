@@ -157,7 +157,7 @@ public final class SenderCheck {
                                 + " looks for "
                                 + sender
                                 + " at "
-                                + addresses.addressOf(sender)
+                                + ring.members().config().member(sender).place()
                                 + ", and refuses its requests from another address");
         return (from, request, onReply) -> {
             if (request.isGossip()) {

@@ -51,7 +51,11 @@ class LocalNodeRingViewTest {
 
     @Test
     void onlyANodeOutsideTheAgreedRingHasToBeAdded() {
-        assertThat(refusal(N4, agreed, Set.of(), "")).contains("nodes add");
+        assertThat(refusal(N4, agreed, Set.of(), "")).contains("nodes add", "restart every member");
+        Ring byCommands = new Ring(agreed.members().withMembersFromFile(false));
+        assertThat(refusal(N4, byCommands, Set.of(), ""))
+                .contains("nodes add")
+                .doesNotContain("restart");
         assertThat(refusal(N2, agreed, Set.of(id(N1), id(N3)), "")).isEmpty();
         assertThat(refusal(N2, ofFile, Set.of(id(N1)), "")).isEmpty();
     }

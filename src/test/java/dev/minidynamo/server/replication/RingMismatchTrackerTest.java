@@ -48,4 +48,18 @@ class RingMismatchTrackerTest {
                 .containsOnlyOnce("n2 has another ring")
                 .containsOnlyOnce("n2 now has the same ring");
     }
+
+    @Test
+    void aRefusalByAnotherNodeAtThePeersAddressIsNotCalledAnotherRing(CapturedOutput output) {
+        for (int i = 0; i < 9; i++) {
+            rings.refused(N2, "n2 has another ring");
+            rings.misdirected(N2, "n1 answered at the address of n2");
+            now += SECOND;
+        }
+        rings.accepted(N2);
+        assertThat(output.getAll())
+                .containsOnlyOnce("n1 answered at the address of n2")
+                .containsOnlyOnce("n2 answers at its address now")
+                .doesNotContain(" ring");
+    }
 }
