@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.cli.launch.Launcher;
 import dev.minidynamo.store.model.Bytes;
@@ -131,7 +132,8 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat(
                                 resideInAnyPackage(PackageRules.packages(List.of("app")))
-                                        .and(not(assignableTo(ServerProgram.class)))));
+                                        .and(not(assignableTo(ServerProgram.class)))
+                                        .and(not(assignableTo(InUseCheck.class)))));
         check(
                 noClasses()
                         .that()

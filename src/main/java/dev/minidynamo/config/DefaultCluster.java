@@ -67,7 +67,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      * Returns the first of ten free ports in a row, which are enough for the dashboard and the
      * largest cluster. Returns null if there are none below port 9000.
      */
-    static @Nullable Integer freeFirstPort() {
+    public static @Nullable Integer freeFirstPort() {
         return IntStream.iterate(
                         DASHBOARD_PORT + PORTS, port -> port < NODE_BASE_PORT, port -> port + PORTS)
                 .filter(first ->

@@ -15,10 +15,10 @@ import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A host and a TCP port; {@code 0.0.0.0} stands for every address of this machine. */
 public record HostPort(String host, int port) {
@@ -70,11 +70,11 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Fails if a server cannot listen on this address. Also fails if other machines can reach the
-     * address, unless {@code remoteAllowed} is true. If the port is in use, the message ends with
-     * {@code advice}.
+     * Whether a server cannot listen on this address because its port is in use. Fails for any
+     * other reason. Also fails if other machines can reach the address, unless {@code
+     * remoteAllowed} is true.
      */
-    void requireFree(String serverName, boolean remoteAllowed, Supplier<String> advice) {
+    public boolean isInUse(String serverName, boolean remoteAllowed) {
         InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
             throw new CommandException(
@@ -86,16 +86,12 @@ public record HostPort(String host, int port) {
                                     + " on 127.0.0.1, or use --insecure.")
                             .formatted(this));
         }
-        String refusal = serverName + " cannot listen on " + this + ": ";
         try {
-            if (isTaken(address)) {
-                throw new CommandException(
-                        CommandException.UNAVAILABLE,
-                        refusal + "the port is in use by another program" + advice.get());
-            }
+            return isTaken(address);
         } catch (IOException e) {
             throw new CommandException(
-                    CommandException.UNAVAILABLE, refusal + e.getMessage() + ".");
+                    CommandException.UNAVAILABLE,
+                    serverName + " cannot listen on " + this + ": " + e.getMessage() + ".");
         }
     }
 
@@ -155,9 +151,19 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Returns the next free port on the same host, or null if there is none. */
-    @Nullable HostPort nextFree() {
+    /**
+     * Returns the next free port on the same host that is not meant for one of the nodes or their
+     * agents. Returns null if there is none.
+     */
+    public @Nullable HostPort nextFreeBeside(List<ClusterConfig.Member> nodes) {
+        List<Integer> meant =
+                nodes.stream()
+                        .flatMap(node -> Stream.of(node.address(), node.agent()))
+                        .filter(Objects::nonNull)
+                        .map(address -> parse(address).port())
+                        .toList();
         return IntStream.rangeClosed(port + 1, MAX_PORT)
+                .filter(next -> !meant.contains(next))
                 .mapToObj(next -> new HostPort(host, next))
                 .filter(HostPort::isFree)
                 .findFirst()
@@ -173,7 +179,7 @@ public record HostPort(String host, int port) {
                 .map(node -> parse(node.address()))
                 .max(Comparator.comparingInt(HostPort::port))
                 .orElseThrow()
-                .nextFree();
+                .nextFreeBeside(nodes);
     }
 
     @Override

@@ -269,27 +269,6 @@ public record Settings(
                 : Path.of(kvwal).resolveSibling(node.value());
     }
 
-    /**
-     * Fails if a server must not or cannot listen on {@code address}; see {@link
-     * HostPort#requireFree}.
-     */
-    public void requireFree(HostPort address, String serverName) {
-        address.requireFree(serverName, secret != null || insecure, () -> freePortAdvice(address));
-    }
-
-    /**
-     * Returns the end of the error message for a port that is in use. The text suggests a free port
-     * if there is one.
-     */
-    private String freePortAdvice(HostPort taken) {
-        boolean movable = listen == null && NodesFile.isDefault(config);
-        Integer first = movable ? DefaultCluster.freeFirstPort() : null;
-        HostPort next = taken.nextFree();
-        return first != null
-                ? "; --port=" + first + " uses free ports."
-                : next == null ? "." : "; " + next + " is free.";
-    }
-
     /** Returns the URL of a server of this program. */
     public String url(String address) {
         return (tls == null ? "http://" : "https://") + address;

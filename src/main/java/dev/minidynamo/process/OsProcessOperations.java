@@ -114,6 +114,11 @@ public class OsProcessOperations {
      * macOS.
      */
     Optional<Boolean> stopped(long pid) {
+        return isSuspended(pid);
+    }
+
+    /** Like {@link #stopped}, for a process that this one has not started. */
+    public static Optional<Boolean> isSuspended(long pid) {
         try {
             String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
             return Optional.of(stat.charAt(stat.lastIndexOf(')') + 2) == 'T');

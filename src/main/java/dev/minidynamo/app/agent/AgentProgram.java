@@ -1,5 +1,6 @@
 package dev.minidynamo.app.agent;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.app.setup.ListenAddressResolver;
@@ -88,12 +89,13 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
                             + " 127.0.0.1:7001.");
         }
         HostPort listen = HostPort.parse(node.agent());
-        settings.requireFree(listen, "the agent of " + node.id());
+        InUseCheck inUse = new InUseCheck(settings, membership.cluster().nodes());
+        inUse.requireFreeForAgent(node.id(), listen);
         ListenAddressResolver.set(context, listen, tls);
         PortCheck.addTo(context, PortRequirements.of(tls, /* calledByCluster= */ true));
         NodeProcessLauncher launcher = new NodeProcessLauncher(settings, membership.cluster());
         HostPort ofNode = settings.listenOr(node.address());
-        settings.requireFree(ofNode, "node " + node.id());
+        inUse.requireFreeForNode(node.id(), ofNode);
         NodeLaunchSpec launchSpec =
                 new NodeArguments(flags, settings)
                         .launchSpec(

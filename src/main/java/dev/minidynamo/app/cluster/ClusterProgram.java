@@ -2,6 +2,7 @@ package dev.minidynamo.app.cluster;
 
 import dev.minidynamo.app.console.DashboardApplication;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.EmptyClusterVariable;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.NodeArguments;
@@ -13,6 +14,7 @@ import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.MavenAdvice;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.process.ControlException;
@@ -69,8 +71,15 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             throw new CommandException(plan.refusal());
         }
         NodeProcessLauncher nodes = new NodeProcessLauncher(settings, plan.cluster());
-        NodeClient http =
-                nodeClient(settings, BrowserServer.listen(settings, "the dashboard", context));
+        InUseCheck inUse = new InUseCheck(settings, plan.cluster().nodes());
+        TlsSettings tls =
+                BrowserServer.listen(
+                        settings,
+                        context,
+                        address ->
+                                inUse.requireFreeForPages(
+                                        "the dashboard", address, /* withCluster= */ true));
+        NodeClient http = nodeClient(settings, tls);
         List<NodeLaunchSpec> launchSpecs = local.planAll(facts, plan);
         LocalCluster.folders(settings).update(plan.cluster());
         context.getBeanFactory()
@@ -100,7 +109,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             notes = addNewcomers(prepared, context.getBean(ControlService.class));
             cluster = poller.snapshot().config();
         }
-        announce(prepared.nodes, cluster, notes, context);
+        announce(prepared, cluster, notes, context);
     }
 
     /** Lets the newcomers of the plan join, and returns the lines about the result. */
@@ -116,36 +125,27 @@ public final class ClusterProgram extends ServerProgram<Startup> {
     }
 
     private static void announce(
-            NodeProcessLauncher nodes,
+            Prepared prepared,
             ClusterConfig cluster,
             List<String> notes,
             ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
-        nodes.print(
-                "",
-                "Cluster \"%s\" is up: %d nodes, %s."
-                        .formatted(
-                                cluster.cluster(),
-                                cluster.nodes().size(),
-                                cluster.describeQuorums()));
-        for (ClusterConfig.Member node : cluster.nodes()) {
-            nodes.print("  " + node.id() + "  " + settings.url(node.address()));
-        }
+        NodeProcessLauncher nodes = prepared.nodes;
+        nodes.print("");
+        StartBanner.members(prepared.plan, cluster, settings::url).forEach(nodes::print);
         notes.forEach(nodes::print);
         nodes.print("Dashboard: " + BrowserServer.url(context));
-        String firstUrl = settings.url(cluster.nodes().getFirst().address());
+        String firstUrl = settings.url(StartBanner.firstAddress(prepared.plan, cluster));
         boolean isDefaultOfCommands = firstUrl.matches("http://(localhost|127\\.0\\.0\\.1):9001");
         if (!isDefaultOfCommands) {
             nodes.print("To use this cluster with commands such as get, add --url=" + firstUrl);
         }
         nodes.print("Ctrl-C stops everything.", "");
         if (NodesFile.isDefault(settings.config())) {
-            nodes.print(
-                    "Data folder: " + LocalCluster.folders(settings).root().toAbsolutePath(),
-                    MavenAdvice.addTo(
-                            "For another number of nodes, use --nodes=5. To configure more, edit"
-                                    + " nodes.json. The command init creates it if it is missing."),
-                    "");
+            nodes.print("Data folder: " + LocalCluster.folders(settings).root().toAbsolutePath());
+            StartBanner.advice(prepared.facts, prepared.plan, cluster, settings.firstPort() != null)
+                    .forEach(line -> nodes.print(MavenAdvice.addTo(line)));
+            nodes.print("");
         }
     }
 }

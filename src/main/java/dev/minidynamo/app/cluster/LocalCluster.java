@@ -1,5 +1,6 @@
 package dev.minidynamo.app.cluster;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.config.CommandException;
@@ -99,7 +100,8 @@ final class LocalCluster implements NodePlanner {
     /** Returns the processes for the first start. Fails if one of their ports is in use. */
     synchronized List<NodeLaunchSpec> planAll(StartFacts facts, StartPlan plan) {
         requestedSize = facts.isDefault() ? plan.file().nodes().size() : null;
-        plan.nodes().forEach(this::requireFree);
+        plan.nodes()
+                .forEach(new InUseCheck(settings, plan.cluster().nodes())::requireFreeInCluster);
         return plan.nodes().stream()
                 .map(node ->
                         launchSpec(node.id(), node.address(), clusterFlags(node.id(), facts, plan)))
@@ -127,10 +129,6 @@ final class LocalCluster implements NodePlanner {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-    }
-
-    private void requireFree(Member node) {
-        settings.requireFree(HostPort.parse(node.address()), "node " + node.id());
     }
 
     @Override
@@ -229,8 +227,12 @@ final class LocalCluster implements NodePlanner {
         while (!address.isFree()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new ControlException(
-                        "%s needs the address %s, which is in use. Free it, or add a node with another name."
-                                .formatted(name, address));
+                        "%s needs the address %s, which is %s"
+                                .formatted(
+                                        name,
+                                        address,
+                                        InUseCheck.aboutPort(
+                                                address, "add a node with another name")));
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

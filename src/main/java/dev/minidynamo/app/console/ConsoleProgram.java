@@ -1,12 +1,14 @@
 package dev.minidynamo.app.console;
 
 import dev.minidynamo.app.console.DashboardApplication.Startup;
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.config.Settings;
+import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 
@@ -23,8 +25,15 @@ public final class ConsoleProgram extends ServerProgram<Startup> {
     @Override
     protected Startup prepare(Settings settings, GenericApplicationContext context) {
         ClusterConfig cluster = NodesFile.read(settings, context.getEnvironment());
-        NodeClient http =
-                nodeClient(settings, BrowserServer.listen(settings, "the dashboard", context));
+        InUseCheck inUse = new InUseCheck(settings, cluster.nodes());
+        TlsSettings tls =
+                BrowserServer.listen(
+                        settings,
+                        context,
+                        address ->
+                                inUse.requireFreeForPages(
+                                        "the dashboard", address, /* withCluster= */ false));
+        NodeClient http = nodeClient(settings, tls);
         ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);
         supervisor.start();
         return new Startup(cluster, http, supervisor);

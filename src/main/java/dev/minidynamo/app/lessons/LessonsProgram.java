@@ -1,5 +1,6 @@
 package dev.minidynamo.app.lessons;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.CommonConfiguration;
 import dev.minidynamo.app.setup.ServerProgram;
@@ -54,7 +55,13 @@ public final class LessonsProgram extends ServerProgram<TlsSettings> {
 
     @Override
     protected TlsSettings prepare(Settings settings, GenericApplicationContext context) {
-        return BrowserServer.listen(settings, "the time machine", context);
+        InUseCheck inUse = new InUseCheck(settings, List.of());
+        return BrowserServer.listen(
+                settings,
+                context,
+                address ->
+                        inUse.requireFreeForPages(
+                                "the time machine", address, /* withCluster= */ false));
     }
 
     @Override

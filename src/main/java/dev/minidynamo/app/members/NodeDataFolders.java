@@ -1,6 +1,7 @@
 package dev.minidynamo.app.members;
 
 import dev.minidynamo.api.JsonMapping;
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
@@ -47,33 +48,7 @@ public record NodeDataFolders(Path root) {
 
     /** Fails if a node already runs with one of the folders. */
     public void requireUnused() {
-        for (Path folder : all()) {
-            try {
-                FileDisk.lockHolder(folder).ifPresent(this::refuse);
-            } catch (IOException unreadable) {
-                // The node reports this when it starts.
-            }
-        }
-    }
-
-    private void refuse(ProcessHandle node) {
-        ProcessHandle program =
-                node.parent().filter(parent -> supervises(parent.info(), node.info())).orElse(node);
-        throw new CommandException(
-                CommandException.UNAVAILABLE,
-                "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
-                        .formatted(root.toAbsolutePath(), program.pid()));
-    }
-
-    /**
-     * Whether the parent of a node would start it again. On Windows, Java reports only the
-     * executable of a process; a supervisor starts its nodes with its own.
-     */
-    static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
-        return node.commandLine()
-                .map(line -> line.contains("--supervised"))
-                .orElseGet(() ->
-                        node.command().isPresent() && node.command().equals(parent.command()));
+        InUseCheck.requireUnused(root, all());
     }
 
     /** Returns the nodes that have a folder here. */
@@ -168,7 +143,7 @@ public record NodeDataFolders(Path root) {
         try (FileDisk disk = FileDisk.open(of(node))) {
             new RingFile(disk).write(ring);
         } catch (DataDirectoryInUseException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
+            throw new CommandException(InUseCheck.unknownUser(of(node)));
         } catch (IOException e) {
             throw new CommandException(
                     "%s cannot be written: %s."

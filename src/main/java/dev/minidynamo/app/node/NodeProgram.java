@@ -1,5 +1,6 @@
 package dev.minidynamo.app.node;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
@@ -113,8 +114,9 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
                         settings,
                         context.getEnvironment(),
                         HostPort.parse(membership.self().address()));
+        InUseCheck inUse = new InUseCheck(settings, cluster.nodes());
         if (!context.containsBean(PORT_RESERVATION)) {
-            settings.requireFree(listen, "node " + self);
+            inUse.requireFreeForNode(self, listen);
         }
         ListenAddressResolver.movedWarning(settings, listen, membership.self())
                 .ifPresent(LOG::warn);
@@ -124,7 +126,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         ApiProperties.applyTo(context.getEnvironment());
         ListenAddressResolver.set(context, listen, tls);
         PortCheck.addTo(context, PortRequirements.of(tls, !isAlone(settings, membership)));
-        return new Startup(membership, tls, openDataDirectory(settings.dataOf(self)));
+        return new Startup(membership, tls, openDataDirectory(settings.dataOf(self), self, inUse));
     }
 
     @Override
@@ -226,11 +228,11 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
     }
 
     /** Opens the data directory before Spring creates beans, to report errors in one sentence. */
-    private static FileDisk openDataDirectory(Path dataDir) {
+    private static FileDisk openDataDirectory(Path dataDir, NodeId self, InUseCheck inUse) {
         try {
             return FileDisk.open(dataDir);
         } catch (DataDirectoryInUseException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
+            throw inUse.lockedFolder(self);
         } catch (IOException e) {
             throw new CommandException(
                     "data-dir is \"%s\", which cannot be used: %s."

@@ -11,19 +11,24 @@ import org.springframework.core.env.Environment;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** What the servers for browsers share: their address, who may enter, and their URL. */
 public final class BrowserServer {
 
     private BrowserServer() {}
 
-    /** Configures this application as a web server for browsers. */
+    /**
+     * Configures this application as a web server for browsers.
+     *
+     * @param requireFree fails if the server cannot listen on its address
+     */
     public static TlsSettings listen(
-            Settings settings, String serverName, GenericApplicationContext context) {
+            Settings settings, GenericApplicationContext context, Consumer<HostPort> requireFree) {
         HostPort listen =
                 ListenAddressResolver.orUsual(
                         settings, context.getEnvironment(), settings.dashboard());
-        settings.requireFree(listen, serverName);
+        requireFree.accept(listen);
         TlsSettings tls = TlsSettings.read(settings, context);
         ListenAddressResolver.set(context, listen, tls.forBrowsers());
         PortCheck.addTo(

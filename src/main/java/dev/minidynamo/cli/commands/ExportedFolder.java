@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
@@ -92,8 +93,7 @@ record ExportedFolder(Path path, OfflineFolder contents) {
             new ReadOnlyFileDisk(path).requireUnused();
         } catch (DataDirectoryInUseException inUse) {
             throw new CommandException(
-                    AbstractClientCommand.FAILED,
-                    inUse.getMessage() + ". Stop the node, or export without --data-dir.");
+                    AbstractClientCommand.FAILED, InUseCheck.aboutExported(path));
         } catch (IOException e) {
             throw unreadable(path, e);
         }

@@ -1,7 +1,9 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.config.CommandException;
+import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.MavenAdvice;
 import dev.minidynamo.config.OperatingSystem;
 import dev.minidynamo.config.SpellingSuggester;
@@ -162,8 +164,12 @@ public final class CommandErrorPrinter
             boolean management = port.equals(System.getenv(MANAGEMENT_PORT));
             return new CommandException(
                     CommandException.UNAVAILABLE,
-                    "port %s%s is in use by another program."
-                            .formatted(port, management ? " (" + MANAGEMENT_PORT + ")" : ""));
+                    "port %s%s is %s"
+                            .formatted(
+                                    port,
+                                    management ? " (" + MANAGEMENT_PORT + ")" : "",
+                                    InUseCheck.aboutPort(
+                                            new HostPort("127.0.0.1", taken.getPort()), "")));
         }
         if (reason instanceof WebServerException
                 && NestedExceptionUtils.getMostSpecificCause(reason) instanceof SocketException e) {

@@ -24,12 +24,7 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
         }
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.READ)) {
             if (isLocked(channel)) {
-                throw new DataDirectoryInUseException(
-                        root
-                                + " is in use by a node"
-                                + FileDisk.holder(channel)
-                                        .map(process -> " (process " + process.pid() + ")")
-                                        .orElse(""));
+                throw new DataDirectoryInUseException(root + " is in use by a node");
             }
         }
     }

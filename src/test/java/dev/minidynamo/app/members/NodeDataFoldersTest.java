@@ -1,8 +1,6 @@
 package dev.minidynamo.app.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -14,15 +12,12 @@ import dev.minidynamo.store.storage.state.RingFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the folders of a stopped cluster tell of it. */
@@ -149,27 +144,6 @@ class NodeDataFoldersTest {
         assertThat(root.resolve("n3")).doesNotExist();
         assertThat(root.resolve("former-nodes"))
                 .isDirectoryRecursivelyContaining("glob:**/n3-*/kv/*.seg");
-    }
-
-    /** Windows reports no command line. */
-    @ParameterizedTest
-    @CsvSource({
-        "java, java, java --id=n1 --supervised, true",
-        "java, java, java --id=n1, false",
-        "java.exe, java.exe, , true",
-        "pwsh.exe, java.exe, , false",
-        ", , , false"
-    })
-    void aSupervisorIsToldFromAShell(String parent, String node, String line, boolean supervises) {
-        assertThat(NodeDataFolders.supervises(info(parent, null), info(node, line)))
-                .isEqualTo(supervises);
-    }
-
-    private static ProcessHandle.Info info(String command, String line) {
-        ProcessHandle.Info info = mock();
-        when(info.command()).thenReturn(Optional.ofNullable(command));
-        when(info.commandLine()).thenReturn(Optional.ofNullable(line));
-        return info;
     }
 
     private static ClusterConfig.Member local(String id, int port) {

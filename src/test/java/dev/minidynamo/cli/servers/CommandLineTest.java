@@ -256,9 +256,10 @@ class CommandLineTest extends CommandLineFixture {
         Path data = folder.resolve("data");
         try (FileDisk _ = FileDisk.open(data.resolve("n1"))) {
             assertThat(run("--data-dir=" + data)).isEqualTo(1);
-            assertOneSentence(
-                    "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
-                            .formatted(data, ProcessHandle.current().pid()));
+            assertThat(err.toString())
+                    .startsWith(
+                            "mini-dynamo: Mini Dynamo is already running with the data in %s: a node (process %d). To stop it, press Ctrl+C"
+                                    .formatted(data, ProcessHandle.current().pid()));
         }
     }
 
@@ -293,19 +294,20 @@ class CommandLineTest extends CommandLineFixture {
     }
 
     @Test
-    void aTakenPortIsOneSentenceForANodeAndForACluster() throws IOException {
+    void aTakenPortIsOneLineForANodeAndForACluster() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             String address = "127.0.0.1:" + taken.getLocalPort();
-            String sentence =
+            String line =
                     " cannot listen on "
                             + address
-                            + ": the port is in use by another program; 127\\.0\\.0\\.1:\\d+ is"
-                            + " free\\.\\s+";
+                            + ": the port is in use by another program. End that program, or"
+                            + " %s.*\\s+";
             assertThat(run("--id=n1", cluster(address))).isEqualTo(1);
-            assertThat(err.toString()).matches("mini-dynamo: node n1" + sentence);
+            assertThat(err.toString()).matches("mini-dynamo: node n1" + line.formatted("write"));
             err.getBuffer().setLength(0);
             assertThat(run(cluster("127.0.0.1:9001"), "--listen=" + address)).isEqualTo(1);
-            assertThat(err.toString()).matches("mini-dynamo: the dashboard" + sentence);
+            assertThat(err.toString())
+                    .matches("mini-dynamo: the dashboard" + line.formatted("use --listen="));
         }
     }
 
@@ -323,7 +325,7 @@ class CommandLineTest extends CommandLineFixture {
         try (FileDisk _ = FileDisk.open(used)) {
             assertThat(run("--id=n1", config, "--data-dir=" + used)).isEqualTo(2);
             assertOneSentence(
-                    "the data directory %s is in use by another process (process %d); stop that process, or give this node its own --data-dir."
+                    "the data directory %s is in use by another node (process %d); give this node its own --data-dir."
                             .formatted(used, ProcessHandle.current().pid()));
         }
 

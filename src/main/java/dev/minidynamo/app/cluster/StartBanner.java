@@ -1,0 +1,94 @@
+package dev.minidynamo.app.cluster;
+
+import dev.minidynamo.config.DefaultCluster;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The lines with which a whole cluster says that it is up. The parameter {@code ring} is the ring
+ * that the nodes have by then, which differs from the plan if they have refused a change.
+ */
+final class StartBanner {
+
+    /** The size that the advice suggests. With N=3, each key then has two fallbacks. */
+    private static final int LARGER_SIZE = 5;
+
+    private StartBanner() {}
+
+    /** Returns the first line, and one line for each member. */
+    static List<String> members(StartPlan plan, ClusterConfig ring, UnaryOperator<String> toUrl) {
+        List<String> lines = new ArrayList<>();
+        int size = ring.nodes().size();
+        long missing = ring.nodes().stream().filter(node -> isLeftOut(node, plan)).count();
+        lines.add(
+                "Cluster \"%s\" is up: %s nodes, %s."
+                        .formatted(
+                                ring.cluster(),
+                                missing == 0 ? size : (size - missing) + " of " + size,
+                                ring.describeQuorums()));
+        for (Member node : ring.nodes()) {
+            String url = toUrl.apply(addressOf(node, plan));
+            String place = isStarted(node, plan) ? url : url + " (not started by this command)";
+            lines.add("  " + node.id() + "  " + (isLeftOut(node, plan) ? "not started" : place));
+        }
+        return lines;
+    }
+
+    /** Returns the address of a member that runs, for the commands. */
+    static String firstAddress(StartPlan plan, ClusterConfig ring) {
+        return addressOf(
+                ring.nodes().stream()
+                        .filter(node -> isStarted(node, plan))
+                        .findFirst()
+                        .orElse(ring.nodes().getFirst()),
+                plan);
+    }
+
+    private static boolean isStarted(Member node, StartPlan plan) {
+        return plan.newcomers().contains(node.id())
+                || plan.nodes().stream().anyMatch(started -> started.id().equals(node.id()));
+    }
+
+    /** Whether a member has no address any more, unlike one that runs on another machine. */
+    private static boolean isLeftOut(Member node, StartPlan plan) {
+        return !isStarted(node, plan)
+                && (!plan.cluster().ids().contains(node.id())
+                        || Member.isPlaceholder(node.address()));
+    }
+
+    /** The ring that a node has saved can have older addresses than the plan. */
+    private static String addressOf(Member node, StartPlan plan) {
+        ClusterConfig planned = plan.cluster();
+        return (planned.ids().contains(node.id()) ? planned.member(node.id()) : node).address();
+    }
+
+    /**
+     * Returns what the user of a default cluster can try next.
+     *
+     * @param hasOtherPorts whether {@code --port} is set
+     */
+    static List<String> advice(
+            StartFacts facts, StartPlan plan, ClusterConfig ring, boolean hasOtherPorts) {
+        int size = ring.nodes().size();
+        // With a member that has another name or runs elsewhere, --nodes may be refused.
+        if (!DefaultCluster.hasItsNames(ring.ids())
+                || !ring.nodes().stream().allMatch(node -> isStarted(node, plan))) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        if (size < LARGER_SIZE) {
+            lines.add("For more nodes, start again with --nodes=" + LARGER_SIZE + ".");
+        }
+        // The file of the default cluster would give any other cluster fewer nodes or other ports.
+        if (size == DefaultCluster.SIZE && !hasOtherPorts) {
+            lines.add(
+                    "To configure more, edit nodes.json."
+                            + (facts.file() == null ? " The command init creates it." : ""));
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.minidynamo.app.inuse;
+
+import dev.minidynamo.process.OsProcessOperations;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.ReadOnlyFileDisk;
+import dev.minidynamo.store.storage.state.NodeIdentityFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The node that runs with a data folder.
+ *
+ * @param name null if the folder does not name its node yet
+ * @param supervised whether a cluster or an agent has started the node, and would start it again
+ * @param program the processes of the command that the user has typed, the outermost first
+ */
+record FolderUser(
+        @Nullable String name, long pid, boolean supervised, List<Long> program, State state) {
+
+    /** Whether the program is suspended, as after Ctrl+Z. */
+    enum State {
+        RUNNING,
+        SUSPENDED,
+        /** The system does not report it. */
+        UNKNOWN
+    }
+
+    /** Returns null if the folder is unused or unreadable, or if its process cannot be seen. */
+    static @Nullable FolderUser of(Path folder) {
+        try {
+            ProcessHandle node = FileDisk.lockHolder(folder).orElse(null);
+            if (node == null) {
+                return null;
+            }
+            NodeIdentityFile identity = NodeIdentityFile.read(new ReadOnlyFileDisk(folder));
+            Optional<ProcessHandle> supervisor =
+                    node.parent().filter(parent -> supervises(parent.info(), node.info()));
+            List<Long> program = withLauncher(supervisor.orElse(node));
+            return new FolderUser(
+                    identity == null ? null : identity.id(),
+                    node.pid(),
+                    supervisor.isPresent(),
+                    program,
+                    stateOf(program));
+        } catch (IOException unreadable) {
+            return null; // Opening the folder reports this.
+        }
+    }
+
+    /**
+     * Whether the parent of a node would start it again. On Windows, Java reports only the
+     * executable of a process; a supervisor starts its nodes with its own.
+     */
+    static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
+        return node.commandLine()
+                .map(line -> line.contains("--supervised"))
+                .orElseGet(() ->
+                        node.command().isPresent() && node.command().equals(parent.command()));
+    }
+
+    /** An older Java starts the program in a second process, and Ctrl+Z suspends both. */
+    private static List<Long> withLauncher(ProcessHandle process) {
+        String commandLine = process.info().commandLine().orElse("");
+        return process.parent()
+                .map(ProcessHandle::pid)
+                .filter(parent -> commandLine.contains("-Dlauncher.pid=" + parent + " "))
+                .map(launcher -> List.of(launcher, process.pid()))
+                .orElse(List.of(process.pid()));
+    }
+
+    private static State stateOf(List<Long> processes) {
+        List<Optional<Boolean>> suspended =
+                processes.stream().map(OsProcessOperations::isSuspended).toList();
+        if (suspended.contains(Optional.of(true))) {
+            return State.SUSPENDED;
+        }
+        return suspended.contains(Optional.<Boolean>empty()) ? State.UNKNOWN : State.RUNNING;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.minidynamo.app.inuse;
+
+import dev.minidynamo.app.inuse.FolderUser.State;
+import dev.minidynamo.config.OperatingSystem;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Says who has a port or a folder, and how to get it. A text that has a command ends with it,
+ * without a full stop, so that the command can be pasted.
+ */
+record InUseAdvice(OperatingSystem system) {
+
+    /** For a node that is started a second time. */
+    String nodeRuns(String node, FolderUser user) {
+        return "%s is already running (%s). %s"
+                .formatted(node, processesOf(user), howToStop(List.of(user)));
+    }
+
+    /** For the start of a whole cluster, while these nodes run with its folders. */
+    String clusterRuns(Path root, List<FolderUser> users) {
+        List<String> programs = users.stream().map(InUseAdvice::programOf).distinct().toList();
+        return "Mini Dynamo is already running with the data in %s: %s. %s"
+                .formatted(root, DisplayFormat.list(programs), howToStop(users));
+    }
+
+    /** For a command that wants to read the folder of a running node. */
+    String folderIsRead(Path folder, FolderUser user) {
+        return "%s is in use by a node (%s). Export without --data-dir, or stop the node first. %s"
+                .formatted(folder, processesOf(user), howToStop(List.of(user)));
+    }
+
+    /** For a node that was given the folder of another one. */
+    static String folderOfAnother(Path folder, FolderUser user) {
+        return "the data directory %s is in use by %s (process %d); give this node its own --data-dir."
+                .formatted(
+                        folder,
+                        Objects.requireNonNullElse(user.name(), "another node"),
+                        user.pid());
+    }
+
+    /**
+     * Returns the end of a sentence about a port, and the advice.
+     *
+     * @param otherWay what the user can do instead of ending the program; may be empty
+     */
+    String portIsTaken(int port, PortUser user, String otherWay) {
+        String findProcess =
+                switch (system) {
+                    case LINUX -> "ss -ltnp 'sport = :" + port + "'";
+                    case MACOS -> "lsof -nP -iTCP:" + port + " -sTCP:LISTEN";
+                    case WINDOWS -> "netstat -ano | findstr :" + port;
+                };
+        return "in use by %s. End that program%s. To see its process id, run: %s"
+                .formatted(user.words(), otherWay.isEmpty() ? "" : ", or " + otherWay, findProcess);
+    }
+
+    private static String processesOf(FolderUser user) {
+        long outermost = user.program().getFirst();
+        String starter = user.supervised() ? ", a part of the program in" : ", started by";
+        return "process "
+                + user.pid()
+                + (outermost == user.pid() ? "" : starter + " process " + outermost);
+    }
+
+    private static String programOf(FolderUser user) {
+        String name = Objects.requireNonNullElse(user.name(), "a node");
+        return (user.supervised() ? "a cluster or agent" : name)
+                + " (process "
+                + user.program().getFirst()
+                + ")";
+    }
+
+    private String howToStop(List<FolderUser> users) {
+        boolean several = users.stream().map(FolderUser::program).distinct().count() > 1;
+        String byKeys =
+                several
+                        ? "To stop them, press Ctrl+C in their terminals"
+                        : "To stop it, press Ctrl+C in its terminal";
+        if (system == OperatingSystem.WINDOWS) {
+            return byKeys + ", or run: taskkill /F /PID " + pids(users, " /PID ");
+        }
+        // A suspended process acts on no signal to end until it continues.
+        String kill = "kill " + pids(users, " ");
+        String resumeAndKill = "kill -CONT " + pids(users, " ") + "; " + kill;
+        List<State> states = users.stream().map(FolderUser::state).toList();
+        if (states.contains(State.SUSPENDED)) {
+            return (several
+                            ? "At least one is suspended, as after Ctrl+Z. To stop them all, run: "
+                            : "It is suspended, as after Ctrl+Z. To resume it, type fg in its"
+                                    + " terminal. To stop it, run: ")
+                    + resumeAndKill;
+        }
+        return states.contains(State.UNKNOWN)
+                ? byKeys + " (after Ctrl+Z, type fg first), or run: " + resumeAndKill
+                : byKeys + ", or run: " + kill;
+    }
+
+    private static String pids(List<FolderUser> users, String separator) {
+        return users.stream()
+                .flatMap(user -> user.program().stream())
+                .distinct()
+                .map(String::valueOf)
+                .collect(Collectors.joining(separator));
+    }
+}
