@@ -59,6 +59,11 @@ public class ConsoleService {
                 .orElseGet(() -> address(node));
     }
 
+    /** Whether the nodes know an address of this member. */
+    public boolean hasAddress(String node) {
+        return !ClusterConfig.Member.isPlaceholder(published(node));
+    }
+
     /** Returns the URL at which users reach a node. */
     public String url(String node) {
         return http.url(published(node));

@@ -25,6 +25,7 @@ class DebugRoutesController {
     void refuse() {
         List<String> nodes =
                 poller.snapshot().shown().ids().stream()
+                        .filter(node -> console.hasAddress(node.value()))
                         .map(node -> node + " at " + console.url(node.value()))
                         .toList();
         throw new ResponseStatusException(

@@ -52,7 +52,7 @@ final class DurabilityScenario implements Scenario.Script {
                         KEYS,
                         nodes[0],
                         "Each owner appends every write to the write-ahead log on its disk, as one"
-                            + " record after any that the log already has."),
+                                + " record after any that the log already has."),
                 new ScenarioStep(
                         "Take a snapshot on " + nodes[0],
                         "The snapshot saves the result of the log so far. At its next start, "
@@ -75,7 +75,7 @@ final class DurabilityScenario implements Scenario.Script {
                 new ScenarioStep(
                         "Read every acknowledged write",
                         "No acknowledged write is lost. A write that was cut off may be stored or"
-                            + " not, because its client was promised nothing.",
+                                + " not, because its client was promised nothing.",
                         this::readAll));
     }
 

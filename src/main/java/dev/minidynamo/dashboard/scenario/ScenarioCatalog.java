@@ -63,7 +63,7 @@ final class ScenarioCatalog {
                             "gray-failure",
                             "Gray failure",
                             "The other nodes stop waiting for a paused node within seconds, so"
-                                + " writes stay fast. The node catches up when it is resumed.",
+                                    + " writes stay fast. The node catches up when it is resumed.",
                             List.of("P4", "P12"),
                             40,
                             "failure-detection",

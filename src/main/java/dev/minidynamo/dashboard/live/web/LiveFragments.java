@@ -46,7 +46,7 @@ class LiveFragments {
 
     private static final DisplayFormat WORDS = new DisplayFormat();
 
-    /** Where a visitor reaches a node. */
+    /** Where a visitor reaches a node. The URL is empty if the address is not known. */
     public record NodeAddress(String node, String published, String url) {}
 
     record HealthBar(HealthView health, TrafficView traffic, boolean readOnly) {}
@@ -175,7 +175,11 @@ class LiveFragments {
         List<NodeAddress> addresses =
                 cluster.heads().stream()
                         .map(NodeHead::id)
-                        .map(id -> new NodeAddress(id, console.published(id), console.url(id)))
+                        .map(id ->
+                                console.hasAddress(id)
+                                        ? new NodeAddress(
+                                                id, console.published(id), console.url(id))
+                                        : new NodeAddress(id, "unknown", ""))
                         .toList();
         List<EventTimeline.Event> lastEvents = moment.events().stream().limit(LAST_EVENTS).toList();
         HealthView health = cluster.health();
