@@ -109,9 +109,7 @@ public final class FileDisk implements Disk, AutoCloseable {
                     holder(channel).map(process -> " (process " + process.pid() + ")").orElse("");
             channel.close();
             throw new DataDirectoryInUseException(
-                    ("the data directory %s is in use by another process%s; stop that process, or"
-                                    + " give this node its own --data-dir.")
-                            .formatted(directory, holder));
+                    "the data directory " + directory + " is in use by another process" + holder);
         }
         writeProcessId(channel);
         return new FileDisk(root, channel, guard);
