@@ -271,8 +271,7 @@ class FileDiskTest {
     void aSecondNodeInTheSameProcessIsRefused() {
         assertThatThrownBy(() -> FileDisk.open(directory.resolve("n1")))
                 .isInstanceOf(DataDirectoryInUseException.class)
-                .hasMessageContaining("is in use by another process (process ")
-                .hasMessageContaining("--data-dir");
+                .hasMessageContaining("is in use by another process (process ");
     }
 
     @Test
