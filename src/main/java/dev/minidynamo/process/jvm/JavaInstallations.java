@@ -94,6 +94,7 @@ public final class JavaInstallations {
         return advice(System.getProperty("os.name"));
     }
 
+    @SuppressWarnings("StringConcatToTextBlock") // Java 11 has no text blocks
     static String advice(String system) {
         String command =
                 "sudo apt install openjdk-%1$d-jdk, or sudo dnf install java-%1$d-openjdk-devel";
