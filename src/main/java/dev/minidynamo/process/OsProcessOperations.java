@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -87,13 +88,19 @@ public class OsProcessOperations {
         ProcessBuilder builder =
                 new ProcessBuilder(concat(prefix, command)).redirectErrorStream(true);
         JavaOptionVariables.prepare(builder.environment());
+        CompletableFuture<Process> started = new CompletableFuture<>();
+        spawner.execute(() -> {
+            try {
+                started.complete(builder.start());
+            } catch (IOException | RuntimeException | Error e) {
+                started.completeExceptionally(e);
+            }
+        });
         try {
-            return spawner.submit(builder::start).get();
-        } catch (ExecutionException e) {
+            // An interrupt must not end this wait, or the process would run without a supervisor.
+            return started.join();
+        } catch (CompletionException e) {
             throw new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while starting a process", e);
         }
     }
 

@@ -99,6 +99,16 @@ class NodeProcessTest {
     }
 
     @Test
+    void anInterruptedStartDoesNotLoseItsProcess() {
+        Thread.currentThread().interrupt();
+        node.start();
+
+        assertThat(Thread.interrupted()).as("the caller still sees the interrupt").isTrue();
+        assertThat(node.view().state()).isEqualTo(ProcessState.STARTING);
+        assertThat(handle(node).isAlive()).isTrue();
+    }
+
+    @Test
     void aStartedNodeIsUpOnceItAnswersAndItsLinesAreForwarded() {
         up();
         await().atMost(SOON).until(() -> lines.contains("hello"));
