@@ -52,7 +52,7 @@ final class DurabilityScenario implements Scenario.Script {
                         KEYS,
                         nodes[0],
                         "Each owner appends every write to the write-ahead log on its disk, as one"
-                                + " record after any that the log already has."),
+                                + " record. The log also has any earlier writes."),
                 new ScenarioStep(
                         "Take a snapshot on " + nodes[0],
                         "The snapshot saves the result of the log so far. At its next start, "

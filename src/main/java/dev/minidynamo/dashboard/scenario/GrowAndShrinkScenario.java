@@ -47,7 +47,7 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                         this::grow),
                 new ScenarioStep(
                         "Remove the new node again",
-                        "The node disappears. The former owners get its keys back by anti-entropy.",
+                        "The node disappears, and the former owners get its keys back.",
                         this::shrink),
                 new ScenarioStep(
                         "Stop the client, and check its requests",

@@ -88,7 +88,7 @@ final class HandoffScenario implements Scenario.Script {
                         "Kill and restart "
                                 + (roles.hasFallback() ? "the fallback " : "")
                                 + roles.keeper(),
-                        "Hints are stored on the disk, so %s still has them after the kill."
+                        "A hint is a write that waits for an owner. It is on the disk, so %s still has its hints after the kill."
                                 .formatted(roles.keeper()),
                         this::restartKeeper));
         steps.add(
@@ -123,8 +123,11 @@ final class HandoffScenario implements Scenario.Script {
         steps.add(
                 new ScenarioStep(
                         "Kill " + victims,
-                        "A write succeeds only if W=%d of the nodes %s it, but %s."
-                                .formatted(w, w == 1 ? "stores" : "store", describeSurvivors()),
+                        (w == 1
+                                        ? "A write must be stored on W=%d node. But %s."
+                                        : "A write must be stored on W=%d nodes, so that it"
+                                                + " survives the loss of a disk. But %s.")
+                                .formatted(w, describeSurvivors()),
                         this::kill));
         steps.add(
                 new ScenarioStep(
@@ -254,7 +257,7 @@ final class HandoffScenario implements Scenario.Script {
                                     victim));
         }
         operations.openReplayAtLastFault();
-        operations.evidence(list(kept));
+        operations.evidence(String.join("; ", kept));
     }
 
     private long hintsOn(String node) {

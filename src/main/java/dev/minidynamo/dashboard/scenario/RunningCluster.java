@@ -59,6 +59,9 @@ final class RunningCluster implements ScenarioCluster {
     private final List<LinkFaultRequest> cuts = new ArrayList<>();
     private String addedNode = "";
 
+    /** Chosen once, because the steps name the node, and an earlier name can become free later. */
+    private @Nullable String newName;
+
     RunningCluster(
             ClusterPoller poller,
             ProcessSupervisor supervisor,
@@ -159,10 +162,17 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public Optional<String> nextNode() {
         try {
-            return Optional.of(control.nextName());
+            return Optional.of(newName());
         } catch (ControlException runByAgents) {
             return Optional.empty();
         }
+    }
+
+    private String newName() {
+        if (newName == null) {
+            newName = control.nextName();
+        }
+        return newName;
     }
 
     @Override
@@ -247,7 +257,7 @@ final class RunningCluster implements ScenarioCluster {
     @Override
     public String join() {
         return changeRing(() -> {
-            addedNode = control.nextName();
+            addedNode = newName();
             addedNodeFile.remember(addedNode);
             control.add(addedNode);
             return addedNode;

@@ -86,6 +86,11 @@ final class ModelCluster implements ScenarioCluster {
     /** The number of keys that each node says it has fetched by anti-entropy. */
     int pulled;
 
+    /** After its restart, this node stays down until the settings are sent to the other nodes. */
+    String slowStarter = "";
+
+    private final Set<String> starting = new HashSet<>();
+
     /** A healing waits until this is open. */
     CountDownLatch mayHeal = new CountDownLatch(0);
 
@@ -258,7 +263,7 @@ final class ModelCluster implements ScenarioCluster {
                 synchronized (ModelCluster.this) {
                     switch (action) {
                         case KILL -> dead.add(id);
-                        case RESTART -> restarted(id);
+                        case RESTART -> restart(id);
                         case PAUSE -> paused.add(id);
                         case RESUME -> paused.remove(id);
                     }
@@ -270,6 +275,14 @@ final class ModelCluster implements ScenarioCluster {
             @Override
             public void tick() {}
         };
+    }
+
+    private void restart(String node) {
+        if (node.equals(slowStarter)) {
+            starting.add(node);
+        } else {
+            restarted(node);
+        }
     }
 
     private void restarted(String node) {
@@ -318,7 +331,10 @@ final class ModelCluster implements ScenarioCluster {
     }
 
     @Override
-    public void resendSettings() {}
+    public synchronized void resendSettings() {
+        starting.forEach(this::restarted);
+        starting.clear();
+    }
 
     @Override
     public void renewFaults() {}

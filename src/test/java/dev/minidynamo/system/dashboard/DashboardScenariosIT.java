@@ -165,6 +165,14 @@ class DashboardScenariosIT extends DashboardFixture {
                 seen(page.locator("#copies [data-node=n1] .tag[data-target=n3]")).hasCount(5);
                 seen(page.locator("#copies [data-node=n4] .note").first()).hasText("fallback");
             }
+            if (steps.nth(step).innerText().contains("Kill and restart")) {
+                BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1024, 768);
+                screen.shows(screen.node("n4"), "found 5 hints on its disk");
+                seen(screen.find(".exchange .response"))
+                        .hasText(new String[] {"refused", "stored"});
+                screen.isLegible();
+                screen.page().close();
+            }
             assertFits(page);
             page.keyboard().press("n");
         }
