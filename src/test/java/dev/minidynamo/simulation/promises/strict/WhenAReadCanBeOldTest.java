@@ -1,0 +1,118 @@
+package dev.minidynamo.simulation.promises.strict;
+
+import static dev.minidynamo.simulation.story.StoryTerms.N1;
+import static dev.minidynamo.simulation.story.StoryTerms.N2;
+import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.assertThat;
+import static dev.minidynamo.simulation.story.StoryTerms.key;
+import static dev.minidynamo.simulation.story.StoryTerms.r;
+import static dev.minidynamo.simulation.story.StoryTerms.seconds;
+import static dev.minidynamo.simulation.story.StoryTerms.text;
+import static dev.minidynamo.simulation.story.StoryTerms.w;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
+import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
+
+import dev.minidynamo.simulation.story.Story;
+import dev.minidynamo.store.coordinator.operation.QuorumMode;
+import dev.minidynamo.store.model.Key;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+/**
+ * The examples of docs/concepts.md, in which a sloppy read is old although R + W > N. Each example
+ * also shows what strict requests do in the same situation.
+ */
+@DisplayName("N = 3 and R = W = 2, and lunch is soup")
+class WhenAReadCanBeOldTest {
+
+    private static final Key LUNCH = key("lunch");
+
+    /** Long enough to decide which answer comes first, and far below the timeout of a request. */
+    private static final long SLOW_MILLIS = 200;
+
+    private static Story withSoup(int nodes) {
+        Story story = Story.ofNodes(nodes).withoutAntiEntropy().start();
+        story.put(N1, LUNCH, "soup", w(3));
+        story.nodes().forEach(story::pauseHints);
+        return story;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SLOPPY, soup", "STRICT, fish"})
+    @DisplayName("One read finds a failed write, and the next sloppy read misses it")
+    void aFailedWrite(QuorumMode mode, String secondRead) {
+        Story story = withSoup(3);
+        story.cut(List.of(N1), List.of(N2, N3));
+        assertThat(story.tryPut(N1, LUNCH, "fish", w(2))).isIndeterminate();
+        story.reconnect(N1, N2);
+        story.delayMessages(N1, N2, SLOW_MILLIS);
+        story.waitFor(seconds(2));
+
+        assertThat(story.get(N1, LUNCH, r(2, mode))).hasValues("fish");
+        assertThat(story.get(N3, LUNCH, r(2, mode))).hasValues(secondRead);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SLOPPY, soup", "STRICT, fish"})
+    @DisplayName("One read finds an unfinished write, and the next sloppy read misses it")
+    void anUnfinishedWrite(QuorumMode mode, String secondRead) {
+        Story story = withSoup(3);
+        story.delayNextMessage(N1, N2, seconds(1));
+        story.delayNextMessage(N1, N3, seconds(1));
+        story.clientOf(N1).put(LUNCH, text("fish"), w(2));
+        story.waitFor(1);
+        story.delayMessages(N1, N2, SLOW_MILLIS);
+        story.delayMessages(N1, N3, SLOW_MILLIS);
+
+        assertThat(story.get(N1, LUNCH, r(2, mode))).hasValues("fish");
+        assertThat(story.get(N3, LUNCH, r(2, mode))).hasValues(secondRead);
+    }
+
+    @Test
+    @DisplayName("A fallback has counted for the write, and the owners that missed it answer")
+    void aFallbackInTheWrite() {
+        Story story = withSoup(4);
+        List<Integer> list = story.preferenceList(LUNCH);
+        int first = list.get(0);
+        int second = list.get(1);
+        story.cut(List.of(first, list.get(3)), List.of(second, list.get(2)));
+        story.waitFor(seconds(3));
+
+        assertThat(story.tryPut(first, LUNCH, "fish", w(2, STRICT))).isRejected();
+        assertThat(story.tryPut(first, LUNCH, "fish", w(2, SLOPPY))).isWritten();
+        assertThat(story.get(second, LUNCH, r(2, SLOPPY))).hasValues("soup");
+    }
+
+    @Test
+    @DisplayName("A fallback counts for the read, beside the one owner that missed the write")
+    void aFallbackInTheRead() {
+        Story story = withSoup(5);
+        List<Integer> list = story.preferenceList(LUNCH);
+        int last = list.get(2);
+        story.cut(List.of(list.get(0), list.get(1), list.get(3)), List.of(last, list.get(4)));
+        story.waitFor(seconds(3));
+        story.put(list.get(0), LUNCH, "fish", w(2, STRICT));
+
+        assertThat(story.get(last, LUNCH, r(2, STRICT))).isUnavailable();
+        assertThat(story.get(last, LUNCH, r(2, SLOPPY))).hasValues("soup");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SLOPPY, fish", "STRICT, cake"})
+    @DisplayName("A clock that is slightly ahead lets a write win against the next sloppy write")
+    void aWrongClock(QuorumMode mode, String read) {
+        Story story = withSoup(3);
+        story.delayMessages(N1, N3, SLOW_MILLIS);
+        story.moveClock(N1, 400);
+        story.put(N1, LUNCH, "fish", w(2, mode));
+        story.put(N3, LUNCH, "cake", w(2, mode));
+        story.waitFor(seconds(1));
+
+        assertThat(story.get(N2, LUNCH, r(3, mode))).hasValues(read);
+    }
+}
