@@ -76,12 +76,13 @@ public record ServerFlag(
                             .withHelp("The node to run, given by its id in nodes.json."),
                     text("nodes cluster-size", "COUNT", Set.of(MAIN), OWN)
                             .withHelp(
-                                    "The number of nodes if there is no nodes.json (default: 3)."),
+                                    "The number of nodes, unless you have written your own"
+                                        + " nodes.json (default: 3)."),
                     text("port first-port", "PORT", Set.of(MAIN), OWN)
                             .withHelp(
-                                    "The port of the dashboard if there is no nodes.json; the nodes"
-                                            + " get the ports after it (default: 8080 for the"
-                                            + " dashboard, 9001 and up for the nodes)."),
+                                    "The port of the dashboard, unless you have written your own"
+                                        + " nodes.json; the nodes get the ports after it (default:"
+                                        + " 8080 for the dashboard, 9001 and up for the nodes)."),
                     text("config", "FILE", OF_CLUSTER, OWN)
                             .withHelp("The file that describes the cluster (default: nodes.json)."),
                     text("heap", "SIZE", Set.of(MAIN), OWN)

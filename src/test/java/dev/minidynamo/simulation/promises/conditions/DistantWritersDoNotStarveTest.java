@@ -54,7 +54,7 @@ class DistantWritersDoNotStarveTest {
                 story.waitForAnswer(
                         story.clientOf(node)
                                 .writeIf(SEAT, text("value " + values++), condition, options),
-                        seconds(8));
+                        options.timeoutMillis() + seconds(1));
         return outcome.getClass().getSimpleName();
     }
 
@@ -78,6 +78,26 @@ class DistantWritersDoNotStarveTest {
         busy = false;
 
         assertThat(outcomes).containsOnly("Written");
+    }
+
+    /** The others wait for their turn for four seconds at most, however long their timeout is. */
+    @ParameterizedTest
+    @CsvSource({"150, Written", "400, Rejected"})
+    void aLongTimeoutDoesNotHelpANodeThatIsTooFarAway(int delayMillis, String outcome) {
+        story.put(keeper, SEAT, "free", w(3, STRICT));
+        story.nodes().forEach(node -> story.disk(node).setSyncMillis(5));
+        story.slowLink(far, keeper, delayMillis);
+        story.slowLink(far, near, delayMillis);
+        OperationOptions options = OperationOptions.of(2, STRICT, seconds(15));
+        keepWriting(keeper, options);
+
+        List<String> outcomes = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            outcomes.add(write(far, PRESENT, options));
+        }
+        busy = false;
+
+        assertThat(outcomes).containsOnly(outcome);
     }
 
     /**
