@@ -23,6 +23,9 @@ import java.util.zip.CRC32C;
  *
  * <p>Java does not always notice that the jars have changed (JDK-8377932). So the path of a cache
  * has the checksum of its program.
+ *
+ * <p>A node starts without the cache if it is missing, does not suit this Java, or is damaged. Only
+ * the image, whose files do not change, skips the check for damage.
  */
 record JvmClassCache(Path jar, Path file) {
 

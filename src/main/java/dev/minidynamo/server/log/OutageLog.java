@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
  *
  * <p>Once a second, it compares the node's status with what it has logged so far. So a request
  * costs nothing here. If a {@link LineLimiter} holds a line back, a later line has the current
- * state and the whole count.
+ * state and the whole count, and says which time it covers or how late it is.
  */
 public final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);

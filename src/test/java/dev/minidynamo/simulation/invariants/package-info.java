@@ -30,10 +30,12 @@
  *   <li>P8, versions rise and are not from the future: {@link TimestampChecker}, {@link
  *       ClientHistoryChecker}.
  *   <li>P9, a full disk stops no node: {@link InvariantMonitor}.
+ *   <li>P9, deleted and expired keys give their space back: {@link RoomChecker}.
  *   <li>P15, lists have what reads find: {@link ListChecker}.
  *   <li>P17, clients that wait hear of changes in time and within a budget: {@link WaitingChecker}.
  *   <li>P18, a write takes effect only if its condition holds: {@link ConditionChecker}. Hidden
  *       keys are never listed, and go in the end: {@link ListChecker}, {@link ConvergenceChecker}.
+ *       Each writer gets its turn: {@link StarvationChecker}.
  * </ul>
  *
  * <p>{@link StoryMonitor} applies the rules to a story instead of a plan.
