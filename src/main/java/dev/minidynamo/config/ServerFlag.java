@@ -77,7 +77,7 @@ public record ServerFlag(
                     text("nodes cluster-size", "COUNT", Set.of(MAIN), OWN)
                             .withHelp(
                                     "The number of nodes, unless you have written your own"
-                                        + " nodes.json (default: 3)."),
+                                            + " nodes.json (default: 3)."),
                     text("port first-port", "PORT", Set.of(MAIN), OWN)
                             .withHelp(
                                     "The port of the dashboard, unless you have written your own"

@@ -15,12 +15,6 @@ import java.util.Map;
  */
 final class TombstonePurgeRule {
 
-    enum TombstoneReply {
-        AGREES,
-        OBJECTS,
-        SILENT
-    }
-
     private TombstonePurgeRule() {}
 
     static boolean isSafe(Map<NodeId, TombstoneReply> answers) {

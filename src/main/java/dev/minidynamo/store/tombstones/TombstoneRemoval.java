@@ -9,7 +9,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 import dev.minidynamo.store.tombstones.horizon.PurgeHorizon;
 
 import java.util.ArrayList;

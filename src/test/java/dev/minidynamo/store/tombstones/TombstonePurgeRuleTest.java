@@ -3,7 +3,6 @@ package dev.minidynamo.store.tombstones;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
