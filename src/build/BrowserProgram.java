@@ -27,7 +27,16 @@ class BrowserProgram {
 
     private static final Path CLASSES = Path.of("target/browser/classes");
     private static final Path PROGRAM = Path.of("target/browser/program");
+    private static final Path OWN_RULES = Path.of("target/browser/rules");
     private static final String LIBRARIES = System.getProperty("java.class.path");
+
+    /** The rules of the store that visitors can replace. Each has a hook in src/browser. */
+    private static final List<String> RULES =
+            List.of(
+                    "coordinator/WriteQuorumRule",
+                    "tombstones/TombstonePurgeRule",
+                    "version/LastWriteWinsRule",
+                    "version/SiblingMergeRule");
 
     static void compileInto(Path... folders) throws IOException, BuildException {
         FileSystemUtils.deleteRecursively(CLASSES.getParent());
@@ -64,6 +73,9 @@ class BrowserProgram {
                         "-parameters",
                         "-encoding",
                         "UTF-8"));
+        for (String rule : RULES) {
+            arguments.add(copyAsOwnRule(rule).toString());
+        }
         try (Stream<Path> files = Files.walk(Path.of("src/browser/java"))) {
             files.filter(Files::isRegularFile)
                     .map(Path::toString)
@@ -74,6 +86,18 @@ class BrowserProgram {
         if (javac.run(System.out, System.err, arguments.toArray(String[]::new)) != 0) {
             System.exit(1);
         }
+    }
+
+    /**
+     * Copies a rule, and puts "Own" before its name. The rule's hook has taken the original name,
+     * and calls this copy unless a visitor has replaced the rule.
+     */
+    private static Path copyAsOwnRule(String rule) throws IOException {
+        String source =
+                Files.readString(Path.of("src/main/java/dev/minidynamo/store", rule + ".java"));
+        String name = Path.of(rule).getFileName().toString();
+        Path copy = Files.createDirectories(OWN_RULES).resolve("Own" + name + ".java");
+        return Files.writeString(copy, source.replace(name, "Own" + name));
     }
 
     private static void compileToWebAssembly() throws BuildException {

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Counts the copies of a write, like the class {@code WriteQuorumRule} in {@code src/main}. This
- * version is for browsers, where visitors of the lessons can replace the rule with their own. The
- * visitor's rule counts only copies that are stored. The store's own rule always counts the copies
- * that are still possible.
+ * Lets a visitor's function count the stored copies of a write. The store's rule, {@code
+ * OwnWriteQuorumRule}, always counts the copies that are still possible.
  */
 final class WriteQuorumRule {
 
@@ -24,8 +22,7 @@ final class WriteQuorumRule {
             return VisitorRule.copies(
                     participants.stream().map(node -> facts(node, hasCopy.test(node))).toList());
         }
-        return (int)
-                participants.stream().filter(hasCopy).map(node -> node.owner).distinct().count();
+        return OwnWriteQuorumRule.filled(participants, hasCopy);
     }
 
     private static VisitorRule.Copy facts(RoundParticipant node, boolean stored) {

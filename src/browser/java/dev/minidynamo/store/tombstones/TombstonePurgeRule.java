@@ -8,11 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Decides whether a tombstone may be forgotten, like the class {@code TombstonePurgeRule} in {@code
- * src/main}. This version is for browsers, where visitors of the lessons can replace the rule with
- * their own.
- */
+/** Lets a visitor's function decide instead of the store's rule, {@code OwnTombstonePurgeRule}. */
 final class TombstonePurgeRule {
 
     private TombstonePurgeRule() {}
@@ -23,7 +19,7 @@ final class TombstonePurgeRule {
             answers.forEach((node, answer) -> facts.add(facts(node, answer)));
             return VisitorRule.mayForget(facts);
         }
-        return answers.values().stream().allMatch(answer -> answer == TombstoneReply.AGREES);
+        return OwnTombstonePurgeRule.isSafe(answers);
     }
 
     private static VisitorRule.Opinion facts(NodeId node, TombstoneReply answer) {

@@ -1,21 +1,12 @@
 package dev.minidynamo.store.version;
 
-import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.exercises.RuleExercise;
 import dev.minidynamo.teaching.exercises.VisitorRule;
 
-import java.util.Comparator;
-
-/**
- * Decides which of two cells is kept, like the class {@code LastWriteWinsRule} in {@code src/main}.
- * This version is for browsers, where visitors of the lessons can replace the rule with their own.
- */
+/** Lets a visitor's function decide instead of the store's rule, {@code OwnLastWriteWinsRule}. */
 public final class LastWriteWinsRule {
-
-    private static final Comparator<Cell> ORDER =
-            Comparator.comparing(Cell::version).thenComparing(LastWriteWinsRule::compareContents);
 
     private LastWriteWinsRule() {}
 
@@ -23,7 +14,7 @@ public final class LastWriteWinsRule {
         if (VisitorRule.replaces(RuleExercise.WINNER) && !a.equals(b)) {
             return VisitorRule.keepsFirst(a, b) ? a : b;
         }
-        return ORDER.compare(a, b) >= 0 ? a : b;
+        return OwnLastWriteWinsRule.of(a, b);
     }
 
     /**
@@ -31,21 +22,11 @@ public final class LastWriteWinsRule {
      * rule needs the cells.
      */
     public static int compare(Version a, Version b) {
-        return VisitorRule.replaces(RuleExercise.WINNER) ? 0 : a.compareTo(b);
+        return VisitorRule.replaces(RuleExercise.WINNER) ? 0 : OwnLastWriteWinsRule.compare(a, b);
     }
 
     public static boolean mayReplace(long timestamp, long held) {
-        return VisitorRule.replaces(RuleExercise.WINNER) || timestamp >= held;
-    }
-
-    private static int compareContents(Cell a, Cell b) {
-        if (a instanceof Cell.Live x && b instanceof Cell.Live y) {
-            int order = Bytes.compare(x.value(), y.value());
-            if (order == 0) {
-                order = x.contentType().compareTo(y.contentType());
-            }
-            return order == 0 ? Long.compare(x.expiresAtMillis(), y.expiresAtMillis()) : order;
-        }
-        return Boolean.compare(a instanceof Cell.Tombstone, b instanceof Cell.Tombstone);
+        return VisitorRule.replaces(RuleExercise.WINNER)
+                || OwnLastWriteWinsRule.mayReplace(timestamp, held);
     }
 }
