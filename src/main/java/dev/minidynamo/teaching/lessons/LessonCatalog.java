@@ -72,9 +72,9 @@ public final class LessonCatalog {
         script.get(4);
         script.settle();
         script.step(
-                "Why a ring? A new node only takes the arcs before its own positions, so few keys"
-                    + " move. With a rule such as hash modulo the number of nodes, most keys would"
-                    + " move.");
+                "Why a ring? A new node only takes over keys just before its own positions, so most"
+                    + " copies stay where they are. With hash modulo the number of nodes, most"
+                    + " would move.");
         List<Integer> places =
                 IntStream.rangeClosed(1, script.order.size())
                         .boxed()
@@ -127,8 +127,9 @@ public final class LessonCatalog {
         script.putUntilAnswered(1, "fish");
         script.run(1);
         script.step(
-                "Immediately afterwards, a client reads through {last}. It gets the newest of the"
-                        + " first R = {r} answers.");
+                "Immediately afterwards, a client reads through {last}. Each write has a timestamp,"
+                    + " its version. The client gets the newest version among the first R = {r}"
+                    + " answers.");
         script.askVisitor(
                 "The write has succeeded. What does a read through {last} return now?",
                 "soup",
@@ -142,9 +143,9 @@ public final class LessonCatalog {
                         + " calls such a store eventually consistent.");
         script.settle();
         script.step(
-                "Even if R + W > N, a read in the default mode can be old: after a write that is"
-                    + " unfinished or has failed, if another node stood in for an owner, or if a"
-                    + " clock is wrong.");
+                "Unless a client asks for strict mode, R + W > N has three main gaps: a write that"
+                    + " is unfinished or has failed, a node that stands in for an owner, and a"
+                    + " wrong clock.");
         script.step(
                 "Go back to the read, and set R = 1 and W = 1: it returns the old value. And what"
                         + " does R = 3 cost?");
@@ -205,8 +206,8 @@ public final class LessonCatalog {
                 "Each fallback stores the write on its disk as a hint, which names the owner that"
                         + " it is for. So there are {n} copies, although two owners are down.");
         script.step(
-                "{2} and {3} are back, and still have soup. This is the price of a sloppy quorum: a"
-                        + " read that only these two answer returns the old value.");
+                "{2} and {3} are back, and still have soup. This is the price of a sloppy quorum:"
+                    + " if these two answer a read first, the client gets the old value.");
         script.start(2);
         script.start(3);
         script.run(200);
@@ -346,8 +347,8 @@ public final class LessonCatalog {
         script.step("Four nodes share the ring. {owners} own “lunch”.");
         script.put(1, "soup");
         script.step(
-                "The cluster needs a fifth node. Suppose that hash modulo the number of nodes chose"
-                        + " the first owner of a key. Then that owner would now change for "
+                "The cluster needs a fifth node. If a key's first owner were simply its hash modulo"
+                    + " the number of nodes, that owner would now change for "
                         + percent(RingShares.movedByModulo(4, 5))
                         + " of all keys.");
         script.step(
@@ -358,14 +359,18 @@ public final class LessonCatalog {
         script.step(
                 "On the ring, the first owner changes only on the arcs of {5}, for "
                         + percent(script.shareOfRing(5))
-                        + " of all keys. This is consistent hashing. {5} fetches the keys that it"
-                        + " now owns, and no others move.");
+                        + " of all keys. This is consistent hashing.");
         script.askVisitor(
                 "How much of the stored data has to move?",
                 "All of it",
                 "Only what the new node owns",
                 "None of it");
         script.solution("Only what the new node owns");
+        script.step(
+                "{5} also becomes the second or third owner of other keys, such as “lunch”. In all,"
+                    + " it fetches "
+                        + percent(script.shareOfCopies(5))
+                        + " of the copies. All other copies stay where they are.");
         script.await(() -> script.holds(5, "soup"));
         script.step(
                 "{3} no longer owns “lunch”. It checks that all owners have a copy, and then"

@@ -196,6 +196,11 @@ public class LessonCluster {
         return RingShares.ofFirstOwner(cluster.ring(cluster.newestRing()), node(place).id);
     }
 
+    /** Returns the share of all copies that the node at this position owns. */
+    double shareOfCopies(int place) {
+        return cluster.ring(cluster.newestRing()).ownership(node(place).id);
+    }
+
     /** Returns the number of keys that the lesson has written. */
     int keyCount() {
         return OTHER_KEYS + 1;

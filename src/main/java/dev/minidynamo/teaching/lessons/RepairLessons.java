@@ -32,7 +32,7 @@ final class RepairLessons {
         missWrite(script);
         script.step(
                 "A hint can be lost: it expires in a long outage, or its node runs out of room or"
-                    + " loses its disk. This lesson deletes it. So {3} can be reached again, but"
+                    + " loses its disk. This lesson deletes it. When {3} can be reached again, it"
                     + " keeps soup.");
         script.cut(3, false);
         script.dropHints(3);
@@ -92,8 +92,8 @@ final class RepairLessons {
         script.run(1_500);
         script.step(
                 "Instead, each node keeps a Merkle tree. Each hash in it is computed from the"
-                    + " hashes below it. So the top hash, the root, changes if any key on the node"
-                    + " changes.");
+                    + " hashes below it. So the top hash, the root, depends on every key that two"
+                    + " nodes both own.");
         script.trees(
                 "{3} asks {peer} for its root. If the nodes were equal, this one hash would be all"
                         + " that they compare. But the roots differ, so at least one key differs.");
@@ -134,13 +134,13 @@ final class RepairLessons {
                         + script.hashesCompared()
                         + " hashes for only "
                         + script.keyCount()
-                        + " keys, which saves nothing. But with a million keys and one difference,"
-                        + " it takes "
+                        + " keys, which saves nothing. With a million keys and one difference, it"
+                        + " is still "
                         + (1
                                 + IntStream.range(0, MerkleTree.LEAF_LEVEL)
                                         .map(RepairLessons::children)
                                         .sum())
-                        + " hashes too, and about "
+                        + " hashes, and one leaf of about "
                         + 1_000_000 / MerkleTree.LEAVES
                         + " keys.");
     }

@@ -55,9 +55,9 @@ final class WhyCopiesLesson {
                 "While the network is split, no store can both answer at every node and always"
                         + " return the latest write. This is the CAP theorem.");
         script.step(
-                "C is consistency: the latest write. A is availability: an answer. P is a"
-                        + " partition: the split. A store must give up C or A only while a split"
-                        + " lasts.");
+                "In CAP, C means consistency (the latest write), A means availability (an answer),"
+                    + " and P means partition (the split). Without a split, a store can offer both"
+                    + " C and A.");
         script.step("The split ends, and {1} gets the write that it has missed.");
         script.cut(1, false);
         script.await(() -> script.holdAll("fish"));
@@ -68,8 +68,8 @@ final class WhyCopiesLesson {
         script.as("Ann").get(1);
         script.settle();
         script.step(
-                "Amazon built Dynamo for services such as its shopping cart, which would rather get"
-                        + " an old answer than none. The other lessons follow Amazon's paper about"
-                        + " it.");
+                "Amazon built Dynamo for its shopping cart, which would rather get an old answer"
+                    + " than none. Here, each request chooses. The next lessons follow the paper on"
+                    + " Dynamo.");
     }
 }

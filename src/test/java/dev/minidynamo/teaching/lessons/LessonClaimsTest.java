@@ -149,7 +149,7 @@ class LessonClaimsTest {
                 .containsExactly(1, 128, 128, 4, 1);
         assertThat(plain(run.steps().getLast()))
                 .contains("has compared 261 hashes for only 13 keys")
-                .contains("it takes 261 hashes too, and about 15 keys");
+                .contains("it is still 261 hashes, and one leaf of about 15 keys");
     }
 
     @Test
@@ -160,6 +160,8 @@ class LessonClaimsTest {
         assertThat(plain(step(run, "hash modulo"))).contains("for 80 % of all keys");
         assertThat(plain(step(run, "consistent hashing")))
                 .contains("arcs of n5, for " + drawnShares(run).get("n5") + " % of all keys");
+        assertThat(plain(step(run, "second or third owner")))
+                .contains("fetches 17 % of the copies");
     }
 
     /** The conclusions are fixed texts. When a row changes, read the lesson's conclusion again. */
