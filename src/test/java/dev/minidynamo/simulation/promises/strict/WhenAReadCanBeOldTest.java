@@ -12,9 +12,11 @@ import static dev.minidynamo.simulation.story.StoryTerms.w;
 import static dev.minidynamo.store.coordinator.operation.QuorumMode.SLOPPY;
 import static dev.minidynamo.store.coordinator.operation.QuorumMode.STRICT;
 
+import dev.minidynamo.simulation.story.RequestFate;
 import dev.minidynamo.simulation.story.Story;
 import dev.minidynamo.store.coordinator.operation.QuorumMode;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Request;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -42,19 +44,41 @@ class WhenAReadCanBeOldTest {
         return story;
     }
 
+    private static void treatWritesOfClients(Story story, RequestFate fate) {
+        story.decideFates((_, request) ->
+                request instanceof Request.Write write && write.cause() == Request.Cause.CLIENT
+                        ? fate
+                        : RequestFate.SENT);
+    }
+
+    /** Lets n2 answer a read before n1 does, and before a read repair from n1 arrives. */
+    private static void slowDownN1(Story story) {
+        story.delayMessages(N1, N2, SLOW_MILLIS);
+        story.delayMessages(N1, N3, SLOW_MILLIS);
+    }
+
+    private static void expectFishEverywhereInTheEnd(Story story) {
+        story.healNetwork();
+        story.nodes().forEach(story::resumeHints);
+        story.waitFor(seconds(10));
+        for (int owner : story.preferenceList(LUNCH).subList(0, 3)) {
+            assertThat(story.get(owner, LUNCH, r(1, SLOPPY))).hasValues("fish");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"SLOPPY, soup", "STRICT, fish"})
     @DisplayName("One read finds a failed write, and the next sloppy read misses it")
     void aFailedWrite(QuorumMode mode, String secondRead) {
         Story story = withSoup(3);
-        story.cut(List.of(N1), List.of(N2, N3));
-        assertThat(story.tryPut(N1, LUNCH, "fish", w(2))).isIndeterminate();
-        story.reconnect(N1, N2);
-        story.delayMessages(N1, N2, SLOW_MILLIS);
-        story.waitFor(seconds(2));
+        treatWritesOfClients(story, RequestFate.LOST);
+        assertThat(story.tryPut(N1, LUNCH, "fish", w(2, mode))).isIndeterminate();
+        story.waitFor(seconds(3));
+        slowDownN1(story);
 
         assertThat(story.get(N1, LUNCH, r(2, mode))).hasValues("fish");
         assertThat(story.get(N3, LUNCH, r(2, mode))).hasValues(secondRead);
+        expectFishEverywhereInTheEnd(story);
     }
 
     @ParameterizedTest
@@ -62,15 +86,14 @@ class WhenAReadCanBeOldTest {
     @DisplayName("One read finds an unfinished write, and the next sloppy read misses it")
     void anUnfinishedWrite(QuorumMode mode, String secondRead) {
         Story story = withSoup(3);
-        story.delayNextMessage(N1, N2, seconds(1));
-        story.delayNextMessage(N1, N3, seconds(1));
-        story.clientOf(N1).put(LUNCH, text("fish"), w(2));
-        story.waitFor(1);
-        story.delayMessages(N1, N2, SLOW_MILLIS);
-        story.delayMessages(N1, N3, SLOW_MILLIS);
+        treatWritesOfClients(story, RequestFate.queuedFor(seconds(1.5)));
+        story.clientOf(N1).put(LUNCH, text("fish"), w(2, mode));
+        story.waitFor(10);
+        slowDownN1(story);
 
         assertThat(story.get(N1, LUNCH, r(2, mode))).hasValues("fish");
         assertThat(story.get(N3, LUNCH, r(2, mode))).hasValues(secondRead);
+        expectFishEverywhereInTheEnd(story);
     }
 
     @Test
@@ -86,6 +109,7 @@ class WhenAReadCanBeOldTest {
         assertThat(story.tryPut(first, LUNCH, "fish", w(2, STRICT))).isRejected();
         assertThat(story.tryPut(first, LUNCH, "fish", w(2, SLOPPY))).isWritten();
         assertThat(story.get(second, LUNCH, r(2, SLOPPY))).hasValues("soup");
+        expectFishEverywhereInTheEnd(story);
     }
 
     @Test
