@@ -754,11 +754,11 @@ components:
     WriteUnavailable:
       description: |
         The write quorum was not reached. If `outcome` is `rejected`, the write is stored nowhere and will never appear. If it is
-        `indeterminate`, the write may still appear. Repeating the request does no harm. For a key that keeps siblings, repeat it with the
+        `indeterminate`, the write may still appear. A repeated request counts as a new write. For a key that keeps siblings, repeat it with the
         `Dynamo-Context` of this answer.
 
         The conditional writes of one key take turns. A write that has waited too long for its turn is `rejected`; retry it after a short
-        pause, or with a longer `timeout`. A conditional write is also `rejected` while a member runs a version before 1.3.0.
+        pause. A conditional write is also `rejected` while a member runs a version before 1.3.0.
         After `indeterminate`, repeat it with the same condition until it gets 204 or 412.
       headers:
         Retry-After: { $ref: "#/components/headers/RetryAfter" }
