@@ -33,13 +33,13 @@ public final class FlagOptions {
                         .description(flag.help())
                         .hidden(flag.help().isEmpty())
                         .required(flag.kind() == ServerFlag.Kind.REQUIRED);
-        if (flag.kind() == ServerFlag.Kind.SWITCH) {
+        if (flag.kind() == ServerFlag.Kind.SWITCH || flag.kind() == ServerFlag.Kind.OBSOLETE) {
             option.arity("0..1").fallbackValue("true").preprocessor(FlagOptions::skipNextFlag);
         }
         return option.build();
     }
 
-    /** Picocli would take a command, or an unknown flag such as a Spring property, as the value. */
+    /** Keeps Picocli from taking the next command or Spring property as the value of a switch. */
     @SuppressWarnings("JdkObsolete") // Picocli passes a Stack
     private static boolean skipNextFlag(
             Stack<String> rest, CommandSpec command, ArgSpec flag, Map<String, Object> parser) {

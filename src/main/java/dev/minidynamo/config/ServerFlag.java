@@ -47,12 +47,14 @@ public record ServerFlag(
         /** Texts with commas between them. */
         LIST,
         /** True or false; the flag alone means true. */
-        SWITCH
+        SWITCH,
+        /** A switch of the first Mini Dynamo, which is accepted but has no effect. */
+        OBSOLETE
     }
 
     /**
-     * What the nodes get if a dashboard or an agent with this flag starts them. They inherit every
-     * property of Mini Dynamo that has no row in the table.
+     * Whether a dashboard or an agent passes a flag on to the nodes that it starts. A setting that
+     * has no row in the table is always passed on.
      */
     enum Children {
         INHERIT,
@@ -183,11 +185,17 @@ public record ServerFlag(
                             .withHelp(
                                     "Accept connections from other machines without a secret"
                                             + " (default: false)."),
-                    // Flags of the first Mini Dynamo. Only --kvwal has an effect: it changes the
-                    // default data folder.
+                    // Flags of the first Mini Dynamo
                     text("kvwal", "PARAM", WITH_NODES, INHERIT),
-                    onOff("kvsnap", WITH_NODES, INHERIT),
-                    onOff("hintwal", WITH_NODES, INHERIT));
+                    flag("hintwal", Kind.OBSOLETE, "true|false", WITH_NODES, INHERIT),
+                    flag("kvsnap", Kind.OBSOLETE, "true|false", WITH_NODES, INHERIT));
+
+    /** The names of the settings that are accepted but have no effect. */
+    public static final List<String> OBSOLETE_NAMES =
+            ALL.stream()
+                    .filter(flag -> flag.kind == Kind.OBSOLETE)
+                    .map(flag -> flag.names.getLast())
+                    .toList();
 
     private static ServerFlag text(
             String names, String label, Set<Command> commands, Children children) {

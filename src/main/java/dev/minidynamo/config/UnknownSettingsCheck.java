@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,11 +24,13 @@ public final class UnknownSettingsCheck {
 
     private static final List<Class<? extends Record>> SETTINGS =
             List.of(Settings.class, NodesFile.Fields.class);
-    private static final Set<String> IGNORED_SETTINGS = Set.of("kvsnap", "hintwal");
     private static final Pattern SETTING =
             Pattern.compile("(?i)dynamo[._](?<name>[^.\\[]+?)(?<part>[.\\[].*|_\\d+(_.*)?)?");
 
-    /** A shorter name with two wrong letters is another word, as "role" is beside "mode". */
+    /**
+     * From this length on, a name with two wrong letters counts as a typing error. A shorter name
+     * is probably another word: "role" differs from "mode" in two letters.
+     */
     private static final int LONG_NAME = 8;
 
     /**
@@ -84,7 +85,7 @@ public final class UnknownSettingsCheck {
                     "%s must be a single value, but %s is given."
                             .formatted(dashed(setting), given));
         }
-        if (setting != null || IGNORED_SETTINGS.contains(name)) {
+        if (setting != null || ServerFlag.OBSOLETE_NAMES.contains(name)) {
             return true;
         }
         Optional<String> nearest = SpellingSuggester.nearest(name, known.keySet());

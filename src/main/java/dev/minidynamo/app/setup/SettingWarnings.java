@@ -1,6 +1,7 @@
 package dev.minidynamo.app.setup;
 
 import dev.minidynamo.config.HomePath;
+import dev.minidynamo.config.ServerFlag;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
 
@@ -56,7 +57,7 @@ final class SettingWarnings {
         if (settings.kvwal() != null) {
             warnings.add(kvwalWarning(settings));
         }
-        for (String name : List.of("hintwal", "kvsnap")) {
+        for (String name : ServerFlag.OBSOLETE_NAMES) {
             if (environment.containsProperty("dynamo." + name)) {
                 warnings.add(name + " is ignored; a node keeps all its files in its data folder.");
             }
