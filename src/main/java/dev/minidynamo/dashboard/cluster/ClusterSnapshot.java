@@ -4,6 +4,7 @@ import dev.minidynamo.api.NodeReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.lag.LagEstimator;
 import dev.minidynamo.dashboard.lag.NodeLag;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.ring.Ring;
@@ -134,6 +135,18 @@ public record ClusterSnapshot(
 
     public boolean isCatchingUp(NodeSnapshot node) {
         return lagEstimator().isCatchingUp(node.reported());
+    }
+
+    /** Whether a node has started, and has not been added to the ring. That can last. */
+    public boolean isOutsideRing(NodeSnapshot node) {
+        return node.condition() == NodeCondition.STARTING
+                && node.view().state() == ProcessState.UP
+                && !ring.members().contains(node.view().id());
+    }
+
+    /** Returns the word for the condition of a node. */
+    public String wordFor(NodeSnapshot node) {
+        return isOutsideRing(node) ? "not in the ring" : node.condition().word();
     }
 
     public NodeLag lagOf(NodeSnapshot node) {

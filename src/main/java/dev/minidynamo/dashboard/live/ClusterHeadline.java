@@ -100,10 +100,15 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                         ids(
                                 snapshot.nodes().stream()
                                         .filter(n -> n.condition() == condition)
+                                        .filter(n -> !snapshot.isOutsideRing(n))
                                         .toList());
                 addClause(faults, nodes, condition.phrase());
             }
         }
+        addClause(
+                faults,
+                ids(snapshot.nodes().stream().filter(snapshot::isOutsideRing).toList()),
+                "not in the ring");
         if (split.isEmpty()) {
             links(faults, true);
         }

@@ -73,7 +73,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
             if (snapshot.isCatchingUp(node)) {
                 parts.add(node.id() + " " + NodeLag.CATCHING_UP);
             } else if (!node.healthy()) {
-                String state = node.id() + " " + node.condition().word();
+                String state = node.id() + " " + snapshot.wordFor(node);
                 long ageMillis = snapshot.atMillis() - node.sinceMillis();
                 parts.add(withFigures ? state + " " + DisplayFormat.duration(ageMillis) : state);
             }

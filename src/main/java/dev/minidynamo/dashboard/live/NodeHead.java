@@ -70,7 +70,7 @@ public record NodeHead(
         for (NodeSnapshot node : snapshot.nodes()) {
             String action = actionsInProgress.getOrDefault(node.id(), "");
             boolean catchingUp = snapshot.isCatchingUp(node);
-            String word = catchingUp ? NodeLag.CATCHING_UP : node.condition().word();
+            String word = catchingUp ? NodeLag.CATCHING_UP : snapshot.wordFor(node);
             int side = split.map(sides -> sides.sideOf(node.id())).orElse(0);
             NodeRemarks remarks = new NodeRemarks(snapshot, node);
             heads.add(

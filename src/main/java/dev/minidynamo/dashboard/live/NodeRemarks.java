@@ -37,7 +37,7 @@ record NodeRemarks(ClusterSnapshot snapshot, NodeSnapshot node) {
 
     /** Returns the state of a node with all that is known about it. */
     String state() {
-        return joined(node.condition().word() + " " + ageOfCondition(), remark(), received());
+        return joined(snapshot.wordFor(node) + " " + ageOfCondition(), remark(), received());
     }
 
     private static String joined(String... parts) {

@@ -124,9 +124,16 @@ public final class LocalNodeRingView {
         return bypassed;
     }
 
+    /**
+     * A member that is down can hold up the join, even if {@code nodes.json} no longer lists it.
+     */
     private static String adviceToJoin(Membership members) {
         String byFile = "restart every member with a nodes.json that lists this node, or ";
-        return (members.membersFromFile() ? byFile : "")
-                + "add this node with \"mini-dynamo nodes add --addr=HOST:PORT\"";
+        return "make sure that all of the members "
+                + members.config().ids()
+                + " are up, and then "
+                + (members.membersFromFile() ? byFile : "")
+                + "add this node with \"mini-dynamo nodes add --addr=THIS_NODE --url=A_MEMBER\""
+                + " (each as HOST:PORT)";
     }
 }

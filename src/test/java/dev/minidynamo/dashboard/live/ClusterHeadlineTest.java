@@ -18,10 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.api.JsonMapping;
 import dev.minidynamo.api.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.copies.SampleCopies;
+import dev.minidynamo.process.ProcessState;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
@@ -182,5 +185,22 @@ class ClusterHeadlineTest {
         }
 
         assertThat(headline(new SampleCopies().started("n2", null, 7).in(all))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STARTING, starting", "UP, not in the ring"})
+    void aNodeOutsideTheRingIsStartingOnlyUntilItsProcessIsUp(ProcessState state, String word) {
+        ClusterSnapshot four = snapshot(UP, UP, UP, NodeCondition.STARTING);
+        NodeSnapshot n4 =
+                new NodeSnapshot(
+                        SampleSnapshots.view("n4", state, ""),
+                        NodeCondition.STARTING,
+                        NOW,
+                        four.nodes().getLast().lastReport());
+        ClusterSnapshot sample =
+                new ClusterSnapshot(NOW, healthy(3).ring(), with(four, n4).nodes(), List.of());
+
+        assertThat(headline(sample)).startsWith("n4 is " + word).containsOnlyOnce("n4");
+        assertThat(ClusterView.of(sample, Map.of()).heads().getLast().word()).isEqualTo(word);
     }
 }

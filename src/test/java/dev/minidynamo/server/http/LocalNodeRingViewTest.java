@@ -51,7 +51,9 @@ class LocalNodeRingViewTest {
 
     @Test
     void onlyANodeOutsideTheAgreedRingHasToBeAdded() {
-        assertThat(refusal(N4, agreed, Set.of(), "")).contains("nodes add", "restart every member");
+        assertThat(refusal(N4, agreed, Set.of(), ""))
+                .containsSubsequence(
+                        "[n1, n2, n3] are up, and then", "restart every member", "nodes add");
         Ring byCommands = new Ring(agreed.members().withMembersFromFile(false));
         assertThat(refusal(N4, byCommands, Set.of(), ""))
                 .contains("nodes add")

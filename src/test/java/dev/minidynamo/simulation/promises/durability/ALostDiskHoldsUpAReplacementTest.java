@@ -29,7 +29,8 @@ import java.util.List;
 
 /**
  * P1. The file has replaced n3 by n4, and a write is only on n4 and one other node. That node loses
- * its disk, and the cluster starts with the original file, which would remove n4.
+ * its disk, and the cluster starts with the original file, which would remove n4. Unlike in {@link
+ * EmptyNodesCanReplaceAMemberTest}, only one node is empty, because n3 has its old folder.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ALostDiskHoldsUpAReplacementTest {
@@ -78,11 +79,27 @@ class ALostDiskHoldsUpAReplacementTest {
         assertThat(isMember()).as("n4 is still a member").isTrue();
         assertThat(story.node(N1).status().problems())
                 .extracting(NodeProblem::text)
-                .anyMatch(text -> text.endsWith("empty data folder, and needs the data of [n4]."));
+                .anyMatch(text -> text.contains("needs the data of [n4]; put [n4] back into"));
+        for (int node : List.of(N1, N2, N3)) {
+            assertThat(story.node(node).ringChanges().fileMonitor().difference())
+                    .contains("The members that this file lists")
+                    .endsWith("the change is held up, n1 reports why.");
+        }
 
         startWithN4();
         story.waitFor(seconds(30));
         assertThat(story.get(N2, KEY, r(2, STRICT))).isInstanceOf(ReadOutcome.Value.class);
+    }
+
+    @Test
+    void aMissingMemberWhoseDataIsLostCanStartEmpty() {
+        startWithTheOriginalFile(N1, N3);
+
+        story.loseDisk(N4);
+        startWithN4();
+
+        story.waitUntil(() -> story.hasCaughtUp(N1) && story.hasCaughtUp(N4), seconds(60));
+        assertThat(story.get(N1, key("bread"), r(2, STRICT))).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
