@@ -3,6 +3,7 @@ package dev.minidynamo.server.log;
 import static dev.minidynamo.simulation.story.StoryTerms.N1;
 import static dev.minidynamo.simulation.story.StoryTerms.N2;
 import static dev.minidynamo.simulation.story.StoryTerms.N3;
+import static dev.minidynamo.simulation.story.StoryTerms.id;
 import static dev.minidynamo.simulation.story.StoryTerms.key;
 import static dev.minidynamo.simulation.story.StoryTerms.r;
 import static dev.minidynamo.simulation.story.StoryTerms.seconds;
@@ -25,7 +26,7 @@ import java.util.List;
 @Execution(ExecutionMode.CONCURRENT)
 class OutageSampleTest {
 
-    private final Story story = Story.ofNodes(3).start();
+    private Story story;
     private final List<String> lines = new ArrayList<>();
     private final OutageLog log = new OutageLog((_, line) -> lines.add(line));
     private long nowMillis;
@@ -39,6 +40,7 @@ class OutageSampleTest {
 
     @Test
     void theRepairsOfAHealthyClusterAreNotLogged() {
+        story = Story.ofNodes(3).start();
         watchN1For(2);
         StoryCopies copies = story.copies();
         story.plant(N2, key("read"), copies.value(60_000, 20));
@@ -55,6 +57,7 @@ class OutageSampleTest {
 
     @Test
     void failedReadsAndWritesAreCounted() {
+        story = Story.ofNodes(3).start();
         watchN1For(2);
         story.kill(N2);
         story.kill(N3);
@@ -67,5 +70,28 @@ class OutageSampleTest {
 
         assertThat(lines)
                 .contains("Reads and lists that failed: 2.", "Writes that were rejected: 1.");
+    }
+
+    @Test
+    void theHintsForARemovedMemberGetAClosingLine() {
+        story = Story.ofNodes(3).n(2).r(1).w(1).start();
+        story.kill(N3);
+        watchN1For(5);
+        for (int i = 0; i < 20; i++) {
+            story.put(N1, key("key" + i), w(2));
+        }
+        watchN1For(2);
+        long kept = story.node(N1).hints().status().count();
+
+        story.changeRing(N1, ring -> ring.without(id(N3)));
+        story.waitUntil(() -> story.node(N1).hints().status().count() == 0, seconds(30));
+        story.waitFor(seconds(5));
+        watchN1For(2);
+
+        assertThat(lines)
+                .anySatisfy(line ->
+                        assertThat(line)
+                                .startsWith("No hints for n3 are left.")
+                                .contains("Taken over after the removal of n3: " + kept + "."));
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
@@ -48,6 +49,20 @@ class HintRemovalTest {
         assertThat(fixture.start()).isTrue();
         assertThat(fixture.hints().status().count()).isEqualTo(7);
         assertThat(fixture.disk.paths()).noneMatch(path -> path.startsWith("hints/n2/"));
+    }
+
+    @Test
+    void aHintWhoseValueMayHaveBeenDeletedEndsAsExpired() {
+        HintFixture fixture = HintFixture.started();
+        Cell outdated = fixture.cell("outdated");
+        fixture.store(N2, "k", outdated);
+
+        KeyCell hint = new KeyCell(Key.utf8("k"), outdated);
+        fixture.hints().all().forEach(hints -> hints.drop(hint, _ -> {}));
+
+        assertThat(fixture.drained(10_000)).isTrue();
+        fixture.loop.runFor(1_000);
+        assertThat(fixture.hints().ended()).containsEntry(N2, new EndedHints(0, 0, 1, 0));
     }
 
     @Test
