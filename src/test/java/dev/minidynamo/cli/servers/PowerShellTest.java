@@ -175,6 +175,14 @@ class PowerShellTest {
                 .allSatisfy(line -> assertThat(line).startsWith("@").doesNotContain("("));
     }
 
+    /** Otherwise a variable such as {@code JAVA_HOME} would stay changed in the user's cmd.exe. */
+    @Test
+    void theWrapperForWindowsSetsOnlyLocalVariables() throws IOException {
+        assertThat(found("(?m)^(@(?!REM).*)", Path.of("mvnw.cmd")))
+                .startsWith("@SETLOCAL")
+                .noneMatch(line -> line.contains("ENDLOCAL"));
+    }
+
     private static List<String> blocks(String languages, Path page) throws IOException {
         return found("(?s)```(?:" + languages + ")\n(.*?)```", page)
                 .flatMap(String::lines)
