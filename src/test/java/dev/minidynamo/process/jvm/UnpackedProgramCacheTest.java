@@ -85,16 +85,12 @@ class UnpackedProgramCacheTest {
      * Otherwise the class cache of a package would not fit the copy that its plain jar has made.
      */
     @Test
-    void theTimesOfTheUnpackedJarsDoNotDependOnTheTimeOfTheOriginal() throws IOException {
-        Path jar = packed("one");
-        Path first = unpack(jar.toString());
-        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minus(Duration.ofDays(1))));
-        folders = UnpackedProgramCache.open(folder.resolve("another cache"));
-        Path second = unpack(jar.toString());
+    void theUnpackedJarsHaveTheSameTimeWheneverTheyAreUnpacked() throws IOException {
+        Path program = unpack(packed("one").toString());
 
         for (String name : List.of(ProgramUnpacker.JAR, "0-a_library.jar")) {
-            assertThat(Files.getLastModifiedTime(second.resolve(name)))
-                    .isEqualTo(Files.getLastModifiedTime(first.resolve(name)));
+            assertThat(Files.getLastModifiedTime(program.resolve(name)).toInstant())
+                    .isEqualTo("2020-01-01T00:00:00Z");
         }
     }
 
