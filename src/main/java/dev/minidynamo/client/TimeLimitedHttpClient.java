@@ -1,5 +1,7 @@
 package dev.minidynamo.client;
 
+import dev.minidynamo.api.ThreadLimit;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -107,6 +109,8 @@ public final class TimeLimitedHttpClient {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            // Callers would take a client that lacks a thread for a server that is down.
+            ThreadLimit.noticeIn(cause);
             throw new IOException(cause.getMessage(), cause);
         } catch (TimeoutException e) {
             throw new HttpTimeoutException(

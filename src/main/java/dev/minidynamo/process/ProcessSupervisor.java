@@ -1,5 +1,6 @@
 package dev.minidynamo.process;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -143,6 +144,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         try {
             node.tick();
         } catch (RuntimeException | Error e) {
+            ThreadLimit.noticeIn(e);
             long now = System.currentTimeMillis();
             ProcessState state = node.view().state();
             publish(new NodeProcessEvent(now, node.id(), state, "cannot be observed: " + e));

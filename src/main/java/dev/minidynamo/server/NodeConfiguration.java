@@ -1,7 +1,7 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.config.Settings;
-import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.config.TlsSettings;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
@@ -101,7 +101,11 @@ public class NodeConfiguration {
     }
 
     private void halt(Throwable bug) {
-        halt(ThreadLimit.caused(bug) ? ThreadLimit.SENTENCE : "A bug: " + bug + ".");
+        if (ThreadLimit.noticeIn(bug)) {
+            process.halt(EXIT_FATAL);
+        } else {
+            halt("A bug: " + bug + ".");
+        }
     }
 
     @Bean

@@ -1,10 +1,10 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.NodesFileWarnings;
 import dev.minidynamo.config.Settings;
-import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.process.ChildProcessStarter;
 import dev.minidynamo.process.NodeLaunchSpec;
 import dev.minidynamo.process.NodePlanner;
@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +40,6 @@ public final class NodeProcessLauncher {
 
     private final Settings settings;
     private final int nameWidth;
-    private final AtomicBoolean threadLimitNamed = new AtomicBoolean();
     private @Nullable ProcessSupervisor supervisor;
 
     /**
@@ -90,12 +88,9 @@ public final class NodeProcessLauncher {
         return started;
     }
 
-    /** A node whose Java cannot start for lack of threads cannot name the limit itself. */
     private void printOutput(NodeId node, String line) {
         printFrom(node.value(), line);
-        if (ThreadLimit.isReportedBy(line) && !threadLimitNamed.getAndSet(true)) {
-            printFrom(AGENT, ThreadLimit.SENTENCE);
-        }
+        ThreadLimit.noticeInOutput(line);
     }
 
     private NodeStarter childProcessStarter() {

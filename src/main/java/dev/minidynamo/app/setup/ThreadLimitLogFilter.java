@@ -6,15 +6,15 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 
-import dev.minidynamo.config.ThreadLimit;
+import dev.minidynamo.api.ThreadLimit;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Logs one sentence in the place of each failure that the {@link ThreadLimit} has caused. Such a
- * failure can happen anywhere, also in libraries, and its stack trace would suggest a bug.
+ * Shows each logged failure to {@link ThreadLimit}, and drops those that the limit has caused,
+ * because their stack traces would suggest a bug.
  */
 final class ThreadLimitLogFilter extends TurboFilter {
 
@@ -42,10 +42,6 @@ final class ThreadLimitLogFilter extends TurboFilter {
                                 && arguments[arguments.length - 1] instanceof Throwable last
                         ? last
                         : failure;
-        if (!level.isGreaterOrEqual(Level.WARN) || !ThreadLimit.caused(cause)) {
-            return FilterReply.NEUTRAL;
-        }
-        logger.error(ThreadLimit.SENTENCE);
-        return FilterReply.DENY;
+        return ThreadLimit.noticeIn(cause) ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 }

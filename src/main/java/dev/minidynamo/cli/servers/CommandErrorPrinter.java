@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.cli.commands.TerminalText;
 import dev.minidynamo.config.CommandException;
@@ -7,7 +8,6 @@ import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.MavenAdvice;
 import dev.minidynamo.config.OperatingSystem;
 import dev.minidynamo.config.SpellingSuggester;
-import dev.minidynamo.config.ThreadLimit;
 import dev.minidynamo.store.storage.state.ForeignDirectoryException;
 
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -57,7 +57,7 @@ public final class CommandErrorPrinter
     /** Suppresses Spring's own report of a failure that has an expected reason. */
     @Override
     public boolean reportException(Throwable failure) {
-        return expected(failure) != null;
+        return ThreadLimit.noticeIn(failure) || expected(failure) != null;
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class CommandErrorPrinter
         CommandException expected = expected(failure);
         if (expected != null) {
             printSentence(expected.sentence(), err);
-        } else {
+        } else if (!ThreadLimit.noticeIn(failure)) {
             failure.printStackTrace(err);
             err.flush();
         }
@@ -82,9 +82,7 @@ public final class CommandErrorPrinter
      * Reports a failure that has ended a thread as Java does, unless it is the limit of threads.
      */
     static void printUncaught(Thread thread, Throwable failure) {
-        if (ThreadLimit.caused(failure)) {
-            System.err.println("mini-dynamo: " + ThreadLimit.SENTENCE);
-        } else {
+        if (!ThreadLimit.noticeIn(failure)) {
             System.err.print("Exception in thread \"" + thread.getName() + "\" ");
             failure.printStackTrace(System.err);
         }
@@ -156,9 +154,6 @@ public final class CommandErrorPrinter
     }
 
     private static @Nullable CommandException toCommandException(Throwable reason) {
-        if (ThreadLimit.caused(reason)) {
-            return new CommandException(CommandException.UNAVAILABLE, ThreadLimit.SENTENCE);
-        }
         if (reason instanceof PortInUseException taken) {
             String port = String.valueOf(taken.getPort());
             boolean management = port.equals(System.getenv(MANAGEMENT_PORT));

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.servers;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.app.cluster.ClusterProgram;
 import dev.minidynamo.app.node.NodeProgram;
 import dev.minidynamo.cli.commands.BenchCommand;
@@ -89,6 +90,7 @@ public final class MainCommand extends AbstractServerCommand {
     public static void run(String... args) {
         // The texts are English, so numbers must be formatted in English too.
         Locale.setDefault(Locale.ENGLISH);
+        Thread.setDefaultUncaughtExceptionHandler(CommandErrorPrinter::printUncaught);
         ProcessKind kind = ProcessKind.of(args);
         if (kind.isServer()) {
             prepareServer();
@@ -103,10 +105,11 @@ public final class MainCommand extends AbstractServerCommand {
             }
             System.exit(status);
         }
+        ThreadLimit.nameNextRefusal();
     }
 
     private static void prepareServer() {
-        Thread.setDefaultUncaughtExceptionHandler(CommandErrorPrinter::printUncaught);
+        ThreadLimit.endAtNextRefusal();
         NonBlockingStdout.install();
         // Spring Boot's devtools would call main again, with Spring's arguments instead of ours,
         // while the nodes of the first call still have their ports.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 
+import dev.minidynamo.api.ThreadLimit;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.SettingsBinder;
@@ -16,12 +17,15 @@ import dev.minidynamo.server.runtime.ServerProcess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.system.support.RealFolder;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -54,30 +58,8 @@ class NodeProcessLauncherTest {
                 });
         node.start();
         String address = "127.0.0.1:" + node.getAddress().getPort();
-        ClusterConfig cluster =
-                new ClusterConfig(
-                        "test",
-                        List.of(new ClusterConfig.Member(N1, address, "", null)),
-                        8,
-                        1,
-                        1,
-                        1);
-        NodeProcessLauncher nodes = new NodeProcessLauncher(settings(), cluster);
-        NodeLaunchSpec sleeping = new NodeLaunchSpec(N1, address, List.of("sleep", "60"));
-        BeanFactory beans =
-                new StaticListableBeanFactory(
-                        Map.of(
-                                "process",
-                                ServerProcess.JVM,
-                                "starter",
-                                new ChildProcessStarter(command -> command)));
-        try (ProcessSupervisor supervisor =
-                nodes.start(
-                        List.of(sleeping),
-                        Membership.of(cluster),
-                        new NodeClient(null, null, null),
-                        null,
-                        beans)) {
+        NodeProcessLauncher nodes = new NodeProcessLauncher(settings(), clusterAt(address));
+        try (ProcessSupervisor supervisor = start(nodes, address, "sleep", "60")) {
             await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
             assertThat(output).contains("n1 is starting").doesNotContain("is up");
             nodes.awaitUp();
@@ -85,6 +67,25 @@ class NodeProcessLauncherTest {
         } finally {
             node.stop(0);
         }
+    }
+
+    /** A node whose Java cannot start for lack of threads cannot name the limit itself. */
+    @ParameterizedTest
+    @CsvSource({"'', true", "'12:00:00.000 WARN  A key is named ', false"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no echo")
+    void theLimitOnThreadsIsNamedIfTheJavaOfANodeWarnsOfIt(
+            String prefix, boolean named, CapturedOutput output) {
+        ThreadLimit.nameNextRefusal();
+        String warning =
+                "[0.038s][warning][os,thread] Failed to start thread \"VM Thread\" - pthread_create"
+                        + " failed (EAGAIN) for attributes: stacksize: 1024k, detached.";
+        String address = "127.0.0.1:" + RealFolder.freePorts(1).getFirst();
+        NodeProcessLauncher nodes = new NodeProcessLauncher(settings(), clusterAt(address));
+        try (var _ = start(nodes, address, "echo", prefix + warning + "\nthe next line")) {
+            await().until(() -> output.getOut().contains("the next line"));
+        }
+
+        assertThat(output.getErr().contains("ulimit -u")).isEqualTo(named);
     }
 
     @Test
@@ -105,6 +106,29 @@ class NodeProcessLauncherTest {
         nodes.printFrom(longName, "two");
         assertThat(output.getOut().lines())
                 .containsSubsequence("a" + " ".repeat(31) + " | one", longName + " | two");
+    }
+
+    private static ClusterConfig clusterAt(String address) {
+        return new ClusterConfig(
+                "test", List.of(new ClusterConfig.Member(N1, address, "", null)), 8, 1, 1, 1);
+    }
+
+    /** Starts a command in the place of a node. */
+    private static ProcessSupervisor start(
+            NodeProcessLauncher nodes, String address, String... command) {
+        BeanFactory beans =
+                new StaticListableBeanFactory(
+                        Map.of(
+                                "process",
+                                ServerProcess.JVM,
+                                "starter",
+                                new ChildProcessStarter(arguments -> arguments)));
+        return nodes.start(
+                List.of(new NodeLaunchSpec(N1, address, List.of(command))),
+                Membership.of(clusterAt(address)),
+                new NodeClient(null, null, null),
+                null,
+                beans);
     }
 
     private static Settings settings() {

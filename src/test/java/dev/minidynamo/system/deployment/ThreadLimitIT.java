@@ -68,8 +68,9 @@ class ThreadLimitIT {
             cluster.destroyForcibly().waitFor();
         }
 
+        assertThat(cluster.exitValue()).isEqualTo(1);
         assertThat(Files.readString(log))
-                .contains("ulimit -u")
+                .containsOnlyOnce("ulimit -u")
                 .doesNotContainIgnoringCase("a bug")
                 .doesNotContain("\tat ");
     }
