@@ -73,8 +73,8 @@ public final class LessonCatalog {
         script.settle();
         script.step(
                 "Why a ring? A new node only takes over keys just before its own positions, so most"
-                    + " copies stay where they are. With hash modulo the number of nodes, most"
-                    + " would move.");
+                        + " copies stay where they are. With hash modulo the number of nodes, most"
+                        + " would move.");
         List<Integer> places =
                 IntStream.rangeClosed(1, script.order.size())
                         .boxed()
@@ -128,8 +128,8 @@ public final class LessonCatalog {
         script.run(1);
         script.step(
                 "Immediately afterwards, a client reads through {last}. Each write has a timestamp,"
-                    + " its version. The client gets the newest version among the first R = {r}"
-                    + " answers.");
+                        + " its version. The client gets the newest version among the first R = {r}"
+                        + " answers.");
         script.askVisitor(
                 "The write has succeeded. What does a read through {last} return now?",
                 "soup",
@@ -144,8 +144,8 @@ public final class LessonCatalog {
         script.settle();
         script.step(
                 "Unless a client asks for strict mode, R + W > N has three main gaps: a write that"
-                    + " is unfinished or has failed, a node that stands in for an owner, and a"
-                    + " wrong clock.");
+                        + " is unfinished or has failed, a node that stands in for an owner, and a"
+                        + " wrong clock.");
         script.step(
                 "Go back to the read, and set R = 1 and W = 1: it returns the old value. And what"
                         + " does R = 3 cost?");
@@ -207,7 +207,7 @@ public final class LessonCatalog {
                         + " it is for. So there are {n} copies, although two owners are down.");
         script.step(
                 "{2} and {3} are back, and still have soup. This is the price of a sloppy quorum:"
-                    + " if these two answer a read first, the client gets the old value.");
+                        + " if these two answer a read first, the client gets the old value.");
         script.start(2);
         script.start(3);
         script.run(200);
@@ -348,7 +348,7 @@ public final class LessonCatalog {
         script.put(1, "soup");
         script.step(
                 "The cluster needs a fifth node. If a key's first owner were simply its hash modulo"
-                    + " the number of nodes, that owner would now change for "
+                        + " the number of nodes, that owner would now change for "
                         + percent(RingShares.movedByModulo(4, 5))
                         + " of all keys.");
         script.step(
@@ -368,7 +368,7 @@ public final class LessonCatalog {
         script.solution("Only what the new node owns");
         script.step(
                 "{5} also becomes the second or third owner of other keys, such as “lunch”. In all,"
-                    + " it fetches "
+                        + " it fetches "
                         + percent(script.shareOfCopies(5))
                         + " of the copies. All other copies stay where they are.");
         script.await(() -> script.holds(5, "soup"));
