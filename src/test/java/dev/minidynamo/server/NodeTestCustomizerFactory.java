@@ -1,7 +1,7 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.app.environment.ApiProperties;
 import dev.minidynamo.app.node.NodeTestSetup;
-import dev.minidynamo.config.ApiProperties;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;

@@ -1,6 +1,6 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.config.ApiProperties;
+import dev.minidynamo.app.environment.ApiProperties;
 import dev.minidynamo.server.admin.HealthController;
 import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;

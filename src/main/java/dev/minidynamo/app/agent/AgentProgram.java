@@ -1,9 +1,9 @@
 package dev.minidynamo.app.agent;
 
+import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
-import dev.minidynamo.app.setup.ListenAddressResolver;
 import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.app.setup.NodeProcessLauncher;
 import dev.minidynamo.app.setup.PortCheck;

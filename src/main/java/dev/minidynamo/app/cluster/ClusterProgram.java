@@ -2,8 +2,8 @@ package dev.minidynamo.app.cluster;
 
 import dev.minidynamo.app.console.DashboardApplication;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
+import dev.minidynamo.app.environment.EmptyClusterVariable;
 import dev.minidynamo.app.inuse.InUseCheck;
-import dev.minidynamo.app.members.EmptyClusterVariable;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.NodeArguments;
 import dev.minidynamo.app.setup.NodeProcessLauncher;

@@ -1,7 +1,8 @@
 package dev.minidynamo.app.members;
 
 import dev.minidynamo.api.MembersReport;
-import dev.minidynamo.app.setup.ListenAddressResolver;
+import dev.minidynamo.app.environment.EmptyClusterVariable;
+import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.setup.ServerProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;

@@ -1,15 +1,15 @@
 package dev.minidynamo.app.node;
 
+import dev.minidynamo.app.environment.ApiProperties;
+import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.app.members.StartupMembership;
 import dev.minidynamo.app.setup.CommonConfiguration;
-import dev.minidynamo.app.setup.ListenAddressResolver;
 import dev.minidynamo.app.setup.OpenPort;
 import dev.minidynamo.app.setup.PortCheck;
 import dev.minidynamo.app.setup.PortRequirements;
 import dev.minidynamo.app.setup.ServerProgram;
-import dev.minidynamo.config.ApiProperties;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.EagerBeans;

@@ -1,5 +1,6 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.config.HostPort;
 import dev.minidynamo.config.Settings;
 import dev.minidynamo.config.TlsSettings;

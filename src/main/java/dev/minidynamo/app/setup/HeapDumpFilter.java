@@ -1,6 +1,6 @@
 package dev.minidynamo.app.setup;
 
-import dev.minidynamo.config.PropertyGroup;
+import dev.minidynamo.app.environment.PropertyGroup;
 import dev.minidynamo.config.Settings;
 
 import org.slf4j.Logger;

@@ -1,5 +1,11 @@
 package dev.minidynamo.app.setup;
 
+import dev.minidynamo.app.environment.HealthGroups;
+import dev.minidynamo.app.environment.HomePathProperties;
+import dev.minidynamo.app.environment.IgnoredProperties;
+import dev.minidynamo.app.environment.ImageDefaults;
+import dev.minidynamo.app.environment.ListenAddressResolver;
+import dev.minidynamo.app.environment.SettingWarnings;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;

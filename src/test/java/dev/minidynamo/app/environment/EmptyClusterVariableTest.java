@@ -1,7 +1,8 @@
-package dev.minidynamo.app.members;
+package dev.minidynamo.app.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.app.members.NodeDataFolders;
 import dev.minidynamo.config.NodesFile;
 
 import org.junit.jupiter.api.Test;

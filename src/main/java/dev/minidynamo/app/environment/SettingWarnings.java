@@ -1,4 +1,4 @@
-package dev.minidynamo.app.setup;
+package dev.minidynamo.app.environment;
 
 import dev.minidynamo.config.HomePath;
 import dev.minidynamo.config.ServerFlag;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the settings that are valid, but probably not what the user wants. */
-final class SettingWarnings {
+public final class SettingWarnings {
 
     private static final Pattern SECRET =
             Pattern.compile("(?i)(--|-D)dynamo\\.(secret|other[-_]?secret|api[-_]?token)(?==|$)");
@@ -25,7 +25,7 @@ final class SettingWarnings {
     private SettingWarnings() {}
 
     /** Returns the warnings. {@code visible} are the arguments of Java that other users can see. */
-    static List<String> of(ConfigurableEnvironment environment, List<String> visible) {
+    public static List<String> of(ConfigurableEnvironment environment, List<String> visible) {
         List<String> warnings = new ArrayList<>();
         Set<String> plain = SettingsBinder.plainTexts(environment).keySet();
         if (!plain.isEmpty()) {
@@ -47,7 +47,7 @@ final class SettingWarnings {
     }
 
     /** Returns a warning for each setting that has no effect, or another one than it suggests. */
-    static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
+    public static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
         HomePath.warning(
                         Stream.concat(

@@ -1,4 +1,4 @@
-package dev.minidynamo.app.members;
+package dev.minidynamo.app.environment;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

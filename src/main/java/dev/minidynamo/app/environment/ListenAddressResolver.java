@@ -1,4 +1,4 @@
-package dev.minidynamo.app.setup;
+package dev.minidynamo.app.environment;
 
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.HostPort;
@@ -47,7 +47,7 @@ public final class ListenAddressResolver {
      * Removes the variables for ports whose value is no port, and returns a warning for each.
      * Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service with the name "server".
      */
-    static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
+    public static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         if (environment.getPropertySources().get(name) instanceof MapPropertySource source) {

@@ -1,6 +1,4 @@
-package dev.minidynamo.app.setup;
-
-import dev.minidynamo.config.PropertyGroup;
+package dev.minidynamo.app.environment;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -18,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lets a dashboard and its nodes share the settings of health groups. */
-final class HealthGroups {
+public final class HealthGroups {
 
     /** The components of health that a process may lack while another one has them. */
     private static final Pattern COMPONENT_OF_ONE_KIND =
@@ -40,7 +38,7 @@ final class HealthGroups {
      * Lets a health group name a component of another kind of process. A dashboard and its nodes
      * share their settings, and Spring Boot would end each process that lacks the component.
      */
-    static void allowComponentsOfOtherProcesses(ConfigurableEnvironment environment) {
+    public static void allowComponentsOfOtherProcesses(ConfigurableEnvironment environment) {
         boolean named =
                 memberLists(environment)
                         .anyMatch(name ->
@@ -64,7 +62,7 @@ final class HealthGroups {
      * would answer 404. A dashboard gets its usual probe. Any other process adds its liveness,
      * which changes no result.
      */
-    static void keepProbes(ConfigurableEnvironment environment, boolean dashboard) {
+    public static void keepProbes(ConfigurableEnvironment environment, boolean dashboard) {
         Map<String, Object> groups = new TreeMap<>();
         for (String probe : List.of("liveness", "readiness")) {
             String name = "management.endpoint.health.group." + probe + ".include";
@@ -86,7 +84,7 @@ final class HealthGroups {
     /**
      * Returns a warning for each component of a health group that no process of this program has.
      */
-    static List<String> unknownComponents(ConfigurableEnvironment environment) {
+    public static List<String> unknownComponents(ConfigurableEnvironment environment) {
         return memberLists(environment)
                 .flatMap(name -> Stream.of(environment.getProperty(name, "").split(",", -1)))
                 .map(String::strip)

@@ -1,4 +1,4 @@
-package dev.minidynamo.config;
+package dev.minidynamo.app.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

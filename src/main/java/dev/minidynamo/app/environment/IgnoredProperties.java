@@ -1,7 +1,5 @@
-package dev.minidynamo.app.setup;
+package dev.minidynamo.app.environment;
 
-import dev.minidynamo.config.ApiProperties;
-import dev.minidynamo.config.PropertyGroup;
 import dev.minidynamo.config.Settings;
 
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -11,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The properties of Spring Boot that a server cannot obey. */
-final class IgnoredProperties {
+public final class IgnoredProperties {
 
     private static final String HTTP2_LIBRARY =
             "org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory";
@@ -23,7 +21,7 @@ final class IgnoredProperties {
             PropertyGroup.startingWith("spring.jackson")
                     .except("spring.jackson.serialization.indent-output");
 
-    /** {@link PortCheck} notices if {@code server.ssl.enabled} has switched TLS off. */
+    /** {@code PortCheck} notices if {@code server.ssl.enabled} has switched TLS off. */
     private static final PropertyGroup SSL =
             PropertyGroup.startingWith("server.ssl").except("server.ssl.enabled");
 
@@ -38,7 +36,7 @@ final class IgnoredProperties {
     }
 
     /** Removes those that would do harm, and returns warnings that name all that are set. */
-    static List<String> remove(Settings settings, ConfigurableEnvironment environment) {
+    public static List<String> remove(Settings settings, ConfigurableEnvironment environment) {
         IgnoredProperties ignored = new IgnoredProperties(environment);
         if (!ClassUtils.isPresent(HTTP2_LIBRARY, null)) {
             ignored.remove(HTTP2, "servers speak only HTTP/1.1");

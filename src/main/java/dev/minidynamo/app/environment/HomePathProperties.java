@@ -1,4 +1,4 @@
-package dev.minidynamo.app.setup;
+package dev.minidynamo.app.environment;
 
 import dev.minidynamo.config.HomePath;
 
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * spring.config.import} within a file, which Spring follows while it reads that file. There, {@code
  * ${user.home}} names the home folder.
  */
-final class HomePathProperties
+public final class HomePathProperties
         implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 
     /** The properties for log files, files of settings, and certificates. */
@@ -46,7 +46,7 @@ final class HomePathProperties
      * Expands the paths twice: before Spring looks for the files of settings, and after it has read
      * them, but before it creates a log file.
      */
-    static void addTo(SpringApplication application) {
+    public static void addTo(SpringApplication application) {
         application.addListeners(
                 new HomePathProperties(Ordered.HIGHEST_PRECEDENCE),
                 new HomePathProperties(LoggingApplicationListener.DEFAULT_ORDER - 1));

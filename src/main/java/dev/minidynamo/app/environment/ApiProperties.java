@@ -1,4 +1,4 @@
-package dev.minidynamo.config;
+package dev.minidynamo.app.environment;
 
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;

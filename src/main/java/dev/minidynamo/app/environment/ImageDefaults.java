@@ -1,4 +1,4 @@
-package dev.minidynamo.app.setup;
+package dev.minidynamo.app.environment;
 
 import dev.minidynamo.config.CommandLineFlags;
 import dev.minidynamo.config.NodesFile;
@@ -20,7 +20,7 @@ import java.util.Map;
  * @param imageFolder contains compose.json, which describes the containers of Compose, and a copy
  *     of it as nodes.json, unless the user has replaced that
  */
-record ImageDefaults(
+public record ImageDefaults(
         Path imageFolder,
         Path workingFolder,
         CommandLineFlags flags,
@@ -30,7 +30,7 @@ record ImageDefaults(
     private static final String VARIABLE = "MINI_DYNAMO_IMAGE";
 
     /** Adds the defaults, if this process runs in the image. */
-    static void addTo(
+    public static void addTo(
             ConfigurableEnvironment environment, CommandLineFlags flags, boolean wholeCluster) {
         String folder = System.getenv(VARIABLE);
         if (folder == null) {
