@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.ArchRule;
 
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.ServerProgram;
+import dev.minidynamo.config.NodesFile;
 import dev.minidynamo.cli.launch.Launcher;
 import dev.minidynamo.store.model.Bytes;
 
@@ -78,6 +79,8 @@ class ArchitectureTest {
 
     private static final String VIRTUAL =
             "ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor";
+
+    private static final Pattern ADDS_SOURCE = Pattern.compile(".*\\.MutablePropertySources\\.add.*");
 
     private static JavaClasses product;
 
@@ -296,6 +299,20 @@ class ArchitectureTest {
     @Test
     void settingsAreReadOnlyThroughTheirRecord() {
         check(noClasses().should().dependOnClassesThat().areAssignableTo(Value.class));
+    }
+
+    /** {@code EnvironmentSteps} can only list the order of the sources if no other code adds one. */
+    @Test
+    void onlyTheStepsOfTheEnvironmentAndNodesJsonAddSourcesOfSettings() {
+        check(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackage(PackageRules.BASE + ".app.environment")
+                        .and()
+                        .doNotBelongToAnyOf(NodesFile.class)
+                        .should()
+                        .accessTargetWhere(
+                                describe("adds a source", access -> matches(ADDS_SOURCE, access))));
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,8 +71,8 @@ public final class SettingsBinder {
     }
 
     /**
-     * Binds the fields of nodes.json. An empty variable, as Compose passes for one that is not set,
-     * leaves the value of the file.
+     * Binds the fields of nodes.json. An empty variable does not override a field, because Docker
+     * Compose passes an empty value for a variable that is not set.
      */
     static NodesFile.Fields bindFields(ConfigurableEnvironment environment) {
         return bind(environment, NodesFile.Fields.class, true);
@@ -132,23 +132,23 @@ public final class SettingsBinder {
     }
 
     /**
-     * Returns the flags and environment variables whose value contains a {@code ${NAME}}, which is
-     * plain text there.
+     * Returns the names of the flags and environment variables whose value contains a {@code
+     * ${NAME}}. Only in a file is such a placeholder replaced.
      */
-    public static Map<String, String> plainTexts(ConfigurableEnvironment environment) {
-        Map<String, String> texts = new TreeMap<>();
+    public static Set<String> withPlaceholders(ConfigurableEnvironment environment) {
+        Set<String> names = new TreeSet<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (PLAIN_TEXT_SOURCES.contains(source.getName())
                     && source instanceof EnumerablePropertySource<?> enumerable) {
                 for (String name : enumerable.getPropertyNames()) {
                     String text = String.valueOf(enumerable.getProperty(name));
                     if (DYNAMO_PREFIX.matcher(name).lookingAt() && text.contains("${")) {
-                        texts.put(name.replaceFirst("^dynamo\\.", "--"), text);
+                        names.add(name.replaceFirst("^dynamo\\.", "--"));
                     }
                 }
             }
         }
-        return texts;
+        return names;
     }
 
     private static RuntimeException explained(BindException failure) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.app.agent;
 
+import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.StartupMembership;
@@ -70,7 +71,7 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
     }
 
     public AgentProgram(CommandLineFlags flags) {
-        super(flags, Application.class);
+        super(flags, Program.OTHER, Application.class);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.minidynamo.app.cluster;
 
+import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.console.DashboardApplication;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.environment.EmptyClusterVariable;
@@ -37,12 +38,7 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             LocalCluster local, StartFacts facts, StartPlan plan, NodeProcessLauncher nodes) {}
 
     public ClusterProgram(CommandLineFlags flags) {
-        super(flags, DashboardApplication.class);
-    }
-
-    @Override
-    protected boolean isWholeCluster() {
-        return true;
+        super(flags, Program.CLUSTER, DashboardApplication.class);
     }
 
     @Override

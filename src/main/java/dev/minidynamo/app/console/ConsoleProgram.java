@@ -1,5 +1,6 @@
 package dev.minidynamo.app.console;
 
+import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
@@ -19,7 +20,7 @@ import org.springframework.context.support.GenericApplicationContext;
 public final class ConsoleProgram extends ServerProgram<Startup> {
 
     public ConsoleProgram(CommandLineFlags flags) {
-        super(flags, DashboardApplication.class);
+        super(flags, Program.OTHER, DashboardApplication.class);
     }
 
     @Override

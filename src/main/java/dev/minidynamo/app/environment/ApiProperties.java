@@ -8,21 +8,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The properties of Spring Boot that would change the API of a node. Clients and other nodes rely
- * on this API, and a node gets the settings that were meant for its dashboard, so it ignores them.
+ * The properties of Spring Boot that a node ignores, because they would change its API. Clients and
+ * other nodes rely on that API, and a node also inherits properties that were meant for its
+ * dashboard.
  */
 public final class ApiProperties {
 
     private static final PropertyGroup REMOVED =
             PropertyGroup.startingWith(
-                    // A second port would be the same for all nodes.
+                    // All nodes would try to open the same management port.
                     "management.server",
                     // These move routes, or change which requests they take.
                     "spring.mvc.apiversion",
                     "spring.mvc.dispatch",
                     "spring.mvc.pathmatch",
                     "spring.mvc.servlet",
-                    // These read a value as a form.
+                    // These would parse the value of a PUT as a form.
                     "spring.mvc.formcontent",
                     "spring.mvc.hiddenmethod",
                     // These change the content type or the errors.
@@ -32,7 +33,7 @@ public final class ApiProperties {
                     // The static files in the jar are those of the dashboard.
                     "spring.web.resources.add-mappings");
 
-    /** These stay visible to added beans, but do not reach the node's own responses and threads. */
+    /** A node does not use these properties. They are not removed, so added beans can use them. */
     private static final PropertyGroup WITHOUT_EFFECT =
             PropertyGroup.startingWith(
                     "server.jetty.max-connections",
@@ -42,7 +43,7 @@ public final class ApiProperties {
                     "spring.threads.virtual",
                     "spring.thymeleaf");
 
-    /** Where a node differs from the defaults of Spring Boot. */
+    /** The defaults of a node that differ from those of Spring Boot. */
     private static final Map<String, Object> DEFAULTS =
             Map.of(
                     "spring.mvc.formcontent.filter.enabled", false,
@@ -55,14 +56,14 @@ public final class ApiProperties {
 
     private ApiProperties() {}
 
-    /** Removes the ignored properties and adds the defaults. Must run before autoconfiguration. */
+    /** Removes the properties that would change the API, and adds the defaults of a node. */
     public static void applyTo(ConfigurableEnvironment environment) {
         REMOVED.removeFrom(environment);
-        environment.getPropertySources().addLast(new MapPropertySource("node", DEFAULTS));
+        EnvironmentSteps.addDefaults(environment, "node", DEFAULTS);
     }
 
-    /** Returns the names of those that the user has set. Must run before {@link #applyTo}. */
-    public static List<String> ignoredIn(ConfigurableEnvironment environment) {
+    /** Returns the names of the ignored properties that the user has set. */
+    static List<String> ignoredIn(ConfigurableEnvironment environment) {
         return Stream.of(REMOVED, WITHOUT_EFFECT)
                 .flatMap(group -> group.givenIn(environment).stream())
                 .toList();

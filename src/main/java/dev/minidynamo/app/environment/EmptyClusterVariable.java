@@ -19,14 +19,14 @@ public final class EmptyClusterVariable {
     private static final String PROPERTY = "dynamo.cluster";
     private static final String OLD_NAME = "default";
 
-    /** Gives the old name to a child process, whose own folder may be empty. */
+    /** Passes the old name to a node. A node with an empty folder could not find it out itself. */
     public static final String FLAG = "--" + PROPERTY + "=" + OLD_NAME;
 
     private EmptyClusterVariable() {}
 
     /**
-     * Sets the old name if the variable is empty and there is data under this name. Returns whether
-     * it has.
+     * Sets the old name if the variable is empty and there is data under this name. Returns true if
+     * it has set the name.
      */
     public static boolean keepOldName(
             ConfigurableEnvironment environment, Predicate<String> hasData) {
@@ -36,9 +36,7 @@ public final class EmptyClusterVariable {
         if (!empty || !hasData.test(OLD_NAME)) {
             return false;
         }
-        environment
-                .getPropertySources()
-                .addFirst(new MapPropertySource("oldClusterName", Map.of(PROPERTY, OLD_NAME)));
+        EnvironmentSteps.override(environment, "oldClusterName", Map.of(PROPERTY, OLD_NAME));
         LOG.warn(
                 "DYNAMO_CLUSTER is empty, so the cluster keeps the name \"default\", which its data"
                     + " has. Set DYNAMO_CLUSTER=default for every process, also for a console and a"

@@ -15,10 +15,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Lets a dashboard and its nodes share the settings of health groups. */
-public final class HealthGroups {
+/**
+ * Lets a dashboard and its nodes share the settings of health groups, although they have different
+ * health components. For example, only a node has "quorum", and only a dashboard has "cluster".
+ */
+final class HealthGroups {
 
-    /** The components of health that a process may lack while another one has them. */
+    /** The health components that some processes have and others lack. */
     private static final Pattern COMPONENT_OF_ONE_KIND =
             Pattern.compile(
                     "\\b(quorum|storage|hints|clock|nodesFile|problems|cluster|diskSpace|ssl)\\b");
@@ -29,40 +32,31 @@ public final class HealthGroups {
     private static final Set<String> NODE_COMPONENTS =
             Set.of("quorum", "storage", "hints", "clock", "nodesFile", "problems");
 
-    private static final Pattern GROUP_MEMBERS =
-            Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*");
+    /** The properties that list the components of a group. */
+    private static final PropertyGroup MEMBER_LISTS =
+            PropertyGroup.matching(Pattern.compile("managementendpointhealthgroup.*(in|ex)clude.*"));
 
     private HealthGroups() {}
 
     /**
-     * Lets a health group name a component of another kind of process. A dashboard and its nodes
-     * share their settings, and Spring Boot would end each process that lacks the component.
+     * Returns the property that switches off Spring Boot's validation of the groups, if a group
+     * names a component that some processes lack. The validation would end these processes.
      */
-    public static void allowComponentsOfOtherProcesses(ConfigurableEnvironment environment) {
-        boolean named =
-                memberLists(environment)
-                        .anyMatch(name ->
-                                COMPONENT_OF_ONE_KIND
-                                        .matcher(environment.getProperty(name, ""))
-                                        .find());
-        if (named) {
-            environment
-                    .getPropertySources()
-                    .addLast(
-                            new MapPropertySource(
-                                    "health groups",
-                                    Map.of(
-                                            "management.endpoint.health.validate-group-membership",
-                                            false)));
-        }
+    static Map<String, Object> validation(ConfigurableEnvironment environment) {
+        return memberLists(environment).anyMatch(COMPONENT_OF_ONE_KIND.asPredicate())
+                ? Map.of("management.endpoint.health.validate-group-membership", false)
+                : Map.of();
     }
 
     /**
-     * Keeps a probe whose group names only components of other processes, for which Spring Boot
-     * would answer 404. A dashboard gets its usual probe. Any other process adds its liveness,
-     * which changes no result.
+     * Returns the probes that could be empty in this process, each with one more component. Spring
+     * Boot would answer 404 for an empty probe.
+     *
+     * <p>If a probe names only components of nodes, a process that is no node adds the probe's
+     * usual component, such as readinessState. In all other cases, livenessState is added. That
+     * component is up while the process runs, so the user's components still decide the result.
      */
-    public static void keepProbes(ConfigurableEnvironment environment, boolean dashboard) {
+    static Map<String, Object> probes(ConfigurableEnvironment environment, boolean node) {
         Map<String, Object> groups = new TreeMap<>();
         for (String probe : List.of("liveness", "readiness")) {
             String name = "management.endpoint.health.group." + probe + ".include";
@@ -72,21 +66,21 @@ public final class HealthGroups {
                             .orElseGet(Set::of);
             if (!named.isEmpty()
                     && named.stream().allMatch(COMPONENT_OF_ONE_KIND.asMatchPredicate())) {
-                boolean usual = dashboard && NODE_COMPONENTS.containsAll(named);
+                boolean usual = !node && NODE_COMPONENTS.containsAll(named);
                 groups.put(
                         name,
                         String.join(",", named) + "," + (usual ? probe : "liveness") + "State");
             }
         }
-        environment.getPropertySources().addFirst(new MapPropertySource("probes", groups));
+        return groups;
     }
 
     /**
      * Returns a warning for each component of a health group that no process of this program has.
      */
-    public static List<String> unknownComponents(ConfigurableEnvironment environment) {
+    static List<String> unknownComponents(ConfigurableEnvironment environment) {
         return memberLists(environment)
-                .flatMap(name -> Stream.of(environment.getProperty(name, "").split(",", -1)))
+                .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(String::strip)
                 .filter(name ->
                         !name.isEmpty()
@@ -100,15 +94,8 @@ public final class HealthGroups {
                 .toList();
     }
 
-    /** Returns the names of the properties that list members, as the user has spelled them. */
     private static Stream<String> memberLists(ConfigurableEnvironment environment) {
-        Set<String> names = new TreeSet<>();
-        for (PropertySource<?> source : environment.getPropertySources()) {
-            if (source instanceof EnumerablePropertySource<?> enumerable) {
-                names.addAll(List.of(enumerable.getPropertyNames()));
-            }
-        }
-        return names.stream()
-                .filter(name -> GROUP_MEMBERS.matcher(PropertyGroup.normalise(name)).matches());
+        return MEMBER_LISTS.givenIn(environment).stream()
+                .map(name -> environment.getProperty(name, ""));
     }
 }

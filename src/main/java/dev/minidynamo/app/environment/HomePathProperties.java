@@ -22,54 +22,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Applies {@link HomePath} to Spring Boot's own properties for files. The exception is {@code
- * spring.config.import} within a file, which Spring follows while it reads that file. There, {@code
- * ${user.home}} names the home folder.
+ * Applies {@link HomePath} to the properties of Spring Boot that name files.
+ *
+ * <p>This does not work for {@code spring.config.import} within a file, because Spring follows the
+ * import while it reads the file. Users write {@code ${user.home}} there instead.
  */
-public final class HomePathProperties
-        implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
+final class HomePathProperties {
 
     /** The properties for log files, files of settings, and certificates. */
     private static final Pattern NAME =
             Pattern.compile("(logging|spring\\.config|(spring|server)\\.ssl)\\.(?!.*password).*");
 
-    /** A path, which may follow the prefixes of a Spring resource. */
+    /** The optional prefixes of a Spring resource (group 1), and a path with a tilde (group 2). */
     private static final Pattern VALUE = Pattern.compile("((?:optional:)?(?:file:)?)(~.*)");
 
-    private final int order;
+    private HomePathProperties() {}
 
-    private HomePathProperties(int order) {
-        this.order = order;
-    }
-
-    /**
-     * Expands the paths twice: before Spring looks for the files of settings, and after it has read
-     * them, but before it creates a log file.
-     */
-    public static void addTo(SpringApplication application) {
-        application.addListeners(
-                new HomePathProperties(Ordered.HIGHEST_PRECEDENCE),
-                new HomePathProperties(LoggingApplicationListener.DEFAULT_ORDER - 1));
-    }
-
-    @Override
-    public int getOrder() {
-        return order;
-    }
-
-    @Override
-    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
-        expand(event.getEnvironment(), "homePaths" + order);
-    }
-
-    static void expand(ConfigurableEnvironment environment, String sourceName) {
+    /** Returns the properties whose path begins with a tilde, with the tilde expanded. */
+    static Map<String, Object> expanded(ConfigurableEnvironment environment) {
         Map<String, Object> expanded = new HashMap<>();
         withTilde(environment)
                 .forEach((name, value) ->
                         expanded.put(name, value.group(1) + HomePath.expand(value.group(2))));
-        if (!expanded.isEmpty()) {
-            environment.getPropertySources().addFirst(new MapPropertySource(sourceName, expanded));
-        }
+        return expanded;
     }
 
     /** Returns the paths that still begin with a tilde. */

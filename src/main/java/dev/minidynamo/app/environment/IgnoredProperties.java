@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The properties of Spring Boot that a server cannot obey. */
-public final class IgnoredProperties {
+final class IgnoredProperties {
 
     private static final String HTTP2_LIBRARY =
             "org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory";
 
     private static final PropertyGroup HTTP2 = PropertyGroup.startingWith("server.http2");
 
-    /** Indentation changes no field. */
+    /** The properties that could change the fields of JSON responses. Indentation cannot. */
     private static final PropertyGroup JSON =
             PropertyGroup.startingWith("spring.jackson")
                     .except("spring.jackson.serialization.indent-output");
 
-    /** {@code PortCheck} notices if {@code server.ssl.enabled} has switched TLS off. */
+    /** {@code server.ssl.enabled} is not ignored: {@code PortCheck} refuses it if it disables TLS. */
     private static final PropertyGroup SSL =
             PropertyGroup.startingWith("server.ssl").except("server.ssl.enabled");
 
@@ -35,8 +35,8 @@ public final class IgnoredProperties {
         this.environment = environment;
     }
 
-    /** Removes those that would do harm, and returns warnings that name all that are set. */
-    public static List<String> remove(Settings settings, ConfigurableEnvironment environment) {
+    /** Removes the properties that would do harm. Returns warnings about all ignored properties. */
+    static List<String> remove(Settings settings, ConfigurableEnvironment environment) {
         IgnoredProperties ignored = new IgnoredProperties(environment);
         if (!ClassUtils.isPresent(HTTP2_LIBRARY, null)) {
             ignored.remove(HTTP2, "servers speak only HTTP/1.1");

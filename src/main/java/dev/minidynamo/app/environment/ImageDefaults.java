@@ -15,12 +15,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The defaults of the container image. They rank below flags, variables and application.yaml.
+ * The defaults of the container image.
  *
- * @param imageFolder contains compose.json, which describes the containers of Compose, and a copy
- *     of it as nodes.json, unless the user has replaced that
+ * @param imageFolder contains compose.json, which describes the cluster of Docker Compose, and
+ *     nodes.json, which is a copy of compose.json unless the user has replaced it
  */
-public record ImageDefaults(
+record ImageDefaults(
         Path imageFolder,
         Path workingFolder,
         CommandLineFlags flags,
@@ -29,20 +29,16 @@ public record ImageDefaults(
     /** The image's entry point sets this variable to the image's folder. */
     private static final String VARIABLE = "MINI_DYNAMO_IMAGE";
 
-    /** Adds the defaults, if this process runs in the image. */
-    public static void addTo(
-            ConfigurableEnvironment environment, CommandLineFlags flags, boolean wholeCluster) {
+    /** Returns the defaults, or an empty map if this process does not run in the image. */
+    static Map<String, Object> of(CommandLineFlags flags, boolean wholeCluster) {
         String folder = System.getenv(VARIABLE);
         if (folder == null) {
-            return;
+            return Map.of();
         }
-        ImageDefaults image =
-                new ImageDefaults(
-                        Path.of(folder), Path.of("").toAbsolutePath(), flags, System.getenv());
         try {
-            environment
-                    .getPropertySources()
-                    .addLast(new MapPropertySource("image", image.properties(wholeCluster)));
+            Path workingFolder = Path.of("").toAbsolutePath();
+            return new ImageDefaults(Path.of(folder), workingFolder, flags, System.getenv())
+                    .properties(wholeCluster);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -56,7 +52,7 @@ public record ImageDefaults(
         if (oneContainer) {
             properties.put("dynamo.data-dir", "/data");
             properties.put("server.address", "0.0.0.0");
-            // Nobody reaches the dashboard unless its port is published.
+            // Other machines reach the dashboard only if the user publishes its port.
             properties.put("dynamo.insecure", "true");
         }
         if (replaced || !hasFileInWorkingFolder()) {
@@ -68,8 +64,9 @@ public record ImageDefaults(
     }
 
     /**
-     * Whether a command with arguments describes the whole setup: a file, and a folder or an
-     * address. Such a setup must not become insecure by a default.
+     * Whether the user has configured the cluster: the command has arguments, there is a nodes.json
+     * of the user's own, and a data folder or an address is set. The defaults for one container
+     * would make such a cluster insecure.
      */
     private boolean hasOwnSetup(boolean replacedFile) {
         boolean hasArguments = !flags.values().isEmpty() || !flags.properties().isEmpty();

@@ -44,10 +44,10 @@ public final class ListenAddressResolver {
     }
 
     /**
-     * Removes the variables for ports whose value is no port, and returns a warning for each.
-     * Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service with the name "server".
+     * Removes SERVER_PORT and MANAGEMENT_SERVER_PORT if their value is not a port number, and
+     * returns a warning for each. Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service with the name "server".
      */
-    public static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
+    static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
         if (environment.getPropertySources().get(name) instanceof MapPropertySource source) {
@@ -78,7 +78,7 @@ public final class ListenAddressResolver {
 
     /**
      * Returns a warning if Spring Boot's properties have moved a node away from the address at
-     * which the other nodes call it. Such variables are often meant for another program.
+     * which the other nodes call it. A variable such as SERVER_PORT is often meant for another program.
      */
     public static Optional<String> movedWarning(
             Settings settings, HostPort listen, ClusterConfig.Member node) {
@@ -103,7 +103,10 @@ public final class ListenAddressResolver {
                                 called));
     }
 
-    /** Returns the chosen address, or {@code defaultAddress} for what the user has not chosen. */
+    /**
+     * Returns the address to listen at. If the user has chosen no host or no port, it comes from
+     * {@code defaultAddress}.
+     */
     public static HostPort orUsual(
             Settings settings, Environment environment, HostPort defaultAddress) {
         HostPort given = given(settings, environment);
@@ -137,21 +140,17 @@ public final class ListenAddressResolver {
         Map<String, Object> properties = tls.serverProperties();
         properties.put(HOST, address.host());
         properties.put(PORT, address.port());
-        environment.getPropertySources().addFirst(new MapPropertySource("listen", properties));
+        EnvironmentSteps.override(environment, "listen", properties);
         ManagementPortType management = ManagementPortType.get(environment);
         if (management == ManagementPortType.SAME) {
             requireNoManagementServer(environment);
         } else if (management == ManagementPortType.DIFFERENT) {
             // Without an address, Spring Boot would open this port to the whole network.
-            environment
-                    .getPropertySources()
-                    .addLast(
-                            new MapPropertySource(
-                                    "management", Map.of("management.server.address", LOOPBACK)));
+            EnvironmentSteps.addDefaults(environment, "management", Map.of("management.server.address", LOOPBACK));
         }
     }
 
-    /** Spring Boot refuses these properties too, but with a stack trace. */
+    /** Refuses the properties that need a management port. Spring Boot would print a stack trace. */
     private static void requireNoManagementServer(Environment environment) {
         String address = "management.server.address";
         String ssl = "management.server.ssl.enabled";

@@ -17,14 +17,14 @@ import java.io.UncheckedIOException;
  * that file if {@code spring.config.location} or {@code spring.config.name} is set, and servers
  * would lose their metrics and their limits for headers and forms.
  */
-public final class ProductDefaults implements EnvironmentPostProcessor {
+final class ProductDefaults {
 
     private static final Resource FILE =
             new ClassPathResource("application.properties", ProductDefaults.class.getClassLoader());
 
-    @Override
-    public void postProcessEnvironment(
-            ConfigurableEnvironment environment, SpringApplication application) {
+    private ProductDefaults() {}
+
+    static void addIfMissing(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
         if (sources.stream().anyMatch(ProductDefaults::isSource)) {
             return;

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Properties that are chosen by the beginnings of their names, in any spelling and any source. */
+/** A set of properties, chosen by name. It finds them in all sources, in any spelling. */
 public final class PropertyGroup {
 
     private final Predicate<String> contains;
@@ -29,8 +30,13 @@ public final class PropertyGroup {
         return new PropertyGroup(name -> normalised.stream().anyMatch(normalise(name)::startsWith));
     }
 
-    /** Returns a name without the differences between a property and its variable. */
-    public static String normalise(String name) {
+    /** Returns the properties whose {@linkplain #normalise normalised} names match a pattern. */
+    static PropertyGroup matching(Pattern pattern) {
+        return new PropertyGroup(name -> pattern.matcher(normalise(name)).matches());
+    }
+
+    /** Returns "serverport" for both {@code server.port} and {@code SERVER_PORT}. */
+    private static String normalise(String name) {
         return name.replaceAll("[-_.\\[]", "").toLowerCase(Locale.ROOT);
     }
 
@@ -51,8 +57,8 @@ public final class PropertyGroup {
                 .toList();
     }
 
-    /** Removes the properties from all sources. Must run before autoconfiguration. */
-    public void removeFrom(ConfigurableEnvironment environment) {
+    /** Removes the properties from all sources. */
+    void removeFrom(ConfigurableEnvironment environment) {
         MutablePropertySources sources = environment.getPropertySources();
         for (PropertySource<?> source : sources) {
             if (names(source).anyMatch(contains)) {
@@ -61,11 +67,14 @@ public final class PropertyGroup {
         }
     }
 
-    /** Returns a copy, because no value of a property means that it is not set. */
+    /**
+     * Returns a copy of a source without this group. Overriding the properties would not do,
+     * because Spring has no value that stands for "not set".
+     */
     private PropertySource<?> withoutGroup(PropertySource<?> source) {
         Map<String, Object> kept = new LinkedHashMap<>();
         if (source instanceof MapPropertySource map) {
-            kept.putAll(map.getSource()); // with the file and line of each value
+            kept.putAll(map.getSource()); // these values remember their file and line
         } else {
             names(source).forEach(name -> kept.computeIfAbsent(name, source::getProperty));
         }

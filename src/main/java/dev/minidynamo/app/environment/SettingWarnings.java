@@ -17,24 +17,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the settings that are valid, but probably not what the user wants. */
-public final class SettingWarnings {
+final class SettingWarnings {
 
     private static final Pattern SECRET =
             Pattern.compile("(?i)(--|-D)dynamo\\.(secret|other[-_]?secret|api[-_]?token)(?==|$)");
 
     private SettingWarnings() {}
 
-    /** Returns the warnings. {@code visible} are the arguments of Java that other users can see. */
-    public static List<String> of(ConfigurableEnvironment environment, List<String> visible) {
+    /** Returns a warning for a {@code ${...}} that is not replaced, and for each visible secret. */
+    static List<String> ofRisks(ConfigurableEnvironment environment) {
+        return ofRisks(environment, ProcessHandle.current().info().arguments().orElse(new String[0]));
+    }
+
+    /** {@code visible} are the arguments of this process, which other users can see. */
+    static List<String> ofRisks(ConfigurableEnvironment environment, String[] visible) {
         List<String> warnings = new ArrayList<>();
-        Set<String> plain = SettingsBinder.plainTexts(environment).keySet();
+        Set<String> plain = SettingsBinder.withPlaceholders(environment);
         if (!plain.isEmpty()) {
             warnings.add(
                     String.join(", ", plain)
                             + " contains ${...}, which is plain text there. Only application.yaml"
                             + " replaces it by the value of a variable.");
         }
-        Stream.concat(flags(environment), visible.stream().filter(word -> word.startsWith("-D")))
+        Stream.concat(flags(environment), Stream.of(visible).filter(word -> word.startsWith("-D")))
                 .map(SECRET::matcher)
                 .filter(Matcher::lookingAt)
                 .forEach(secret ->
@@ -46,8 +51,8 @@ public final class SettingWarnings {
         return warnings;
     }
 
-    /** Returns a warning for each setting that has no effect, or another one than it suggests. */
-    public static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
+    /** Returns a warning for each setting that has no effect, or not the effect that it suggests. */
+    static List<String> ofUnused(Settings settings, ConfigurableEnvironment environment) {
         List<String> warnings = new ArrayList<>();
         HomePath.warning(
                         Stream.concat(
@@ -75,7 +80,8 @@ public final class SettingWarnings {
                     "The automatic restart of devtools is off. Restart on the dashboard gives a"
                             + " node the new classes.");
         }
-        // Only flags count below. Variables and files are often shared with other processes.
+        // The remaining warnings concern only flags, because a variable or a file may be meant for
+        // another process.
         List<String> flags = flags(environment).map(flag -> flag.replace("dynamo.", "")).toList();
         if (flags.contains("--id") && flags.contains("--read-only")) {
             warnings.add("--read-only is ignored with --id; only a dashboard can be read-only.");

@@ -1,5 +1,6 @@
 package dev.minidynamo.app.lessons;
 
+import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.CommonConfiguration;
@@ -50,7 +51,7 @@ public final class LessonsProgram extends ServerProgram<TlsSettings> {
     }
 
     public LessonsProgram(CommandLineFlags flags) {
-        super(flags, Application.class);
+        super(flags, Program.OTHER, Application.class);
     }
 
     @Override

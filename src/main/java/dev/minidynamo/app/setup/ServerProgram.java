@@ -6,6 +6,8 @@ import dev.minidynamo.app.environment.IgnoredProperties;
 import dev.minidynamo.app.environment.ImageDefaults;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.environment.SettingWarnings;
+import dev.minidynamo.app.environment.EnvironmentSteps;
+import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
@@ -30,8 +32,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A program that is a Spring Boot application. Before its beans are created, it reads and checks
- * the {@link Settings}, and chooses its port. A node also opens its data folder, and a cluster or
- * an agent starts its nodes. Errors then end the start early, in one sentence.
+ * the {@link Settings} with the {@link EnvironmentSteps}, and chooses its port. A node also opens its data folder, and a cluster or
+ * an agent starts its nodes. An error in these steps ends the start early, with a message of one sentence.
  *
  * @param <S> what the program has prepared, which its configuration class gets as a bean
  */
@@ -40,36 +42,31 @@ public abstract class ServerProgram<S> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProgram.class);
 
     protected final CommandLineFlags flags;
+    private final Program program;
     private final Class<?>[] sources;
 
-    protected ServerProgram(CommandLineFlags flags, Class<?>... sources) {
+    protected ServerProgram(CommandLineFlags flags, Program program, Class<?>... sources) {
         this.flags = flags;
+        this.program = program;
         this.sources = sources.clone();
     }
 
-    /** Does what must happen before the beans are created. */
+    /** Prepares the program after the settings are read, and before the beans are created. */
     protected abstract S prepare(Settings settings, GenericApplicationContext context);
 
-    /** Does what must happen once the server listens. */
+    /** Finishes the start once the server accepts connections. */
     protected abstract void started(S startup, ApplicationContext context);
-
-    /** Whether the program runs a whole cluster, which has other defaults in the image. */
-    protected boolean isWholeCluster() {
-        return false;
-    }
 
     /** Starts the application with the flags as properties. It keeps running after this call. */
     public final void run() {
         AtomicReference<S> startup = new AtomicReference<>();
         SpringApplication spring = new SpringApplication(sources);
-        HomePathProperties.addTo(spring);
         spring.addInitializers(context -> {
             if (!(context instanceof ServletWebServerApplicationContext web)) {
                 throw new CommandException(
                         "spring.main.web-application-type would switch off the web server; remove"
                                 + " it.");
             }
-            ImageDefaults.addTo(web.getEnvironment(), flags, isWholeCluster());
             startup.set(initialize(web));
         });
         ApplicationContext context = spring.run(flags.asSpringArguments());
@@ -78,35 +75,16 @@ public abstract class ServerProgram<S> {
 
     /** Prepares an application whose beans do not exist yet. */
     public final S initialize(GenericApplicationContext context) {
-        Settings settings = readSettings(context.getEnvironment());
+        Settings settings = EnvironmentSteps.beforeBeans(context.getEnvironment(), flags, program, LOG::warn);
+        SecretLogFilter.install(settings);
+        ThreadLimitLogFilter.install();
         context.getBeanFactory().registerSingleton("settings", settings);
         if (!context.containsBean("serverProcess")) {
             context.getBeanFactory().registerSingleton("serverProcess", ServerProcess.JVM);
         }
         S startup = prepare(settings, context);
-        // Only now, so that the nodes which this process starts get the groups as they were given.
-        HealthGroups.keepProbes(context.getEnvironment(), settings.id().isEmpty());
         context.getBeanFactory().registerSingleton("startup", startup);
         return startup;
-    }
-
-    /** Returns the settings, and warns of properties that are unknown or have no effect. */
-    private static Settings readSettings(ConfigurableEnvironment environment) {
-        List<String> warnings = new ArrayList<>(UnknownSettingsCheck.check(environment));
-        Settings settings = SettingsBinder.bind(environment, Settings.class);
-        SecretLogFilter.install(settings);
-        ThreadLimitLogFilter.install();
-        HealthGroups.allowComponentsOfOtherProcesses(environment);
-        warnings.addAll(ListenAddressResolver.ignoreForeignPorts(environment));
-        String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
-        warnings.addAll(SettingWarnings.of(environment, List.of(visible)));
-        warnings.addAll(SettingWarnings.ofUnused(settings, environment));
-        warnings.addAll(HealthGroups.unknownComponents(environment));
-        warnings.addAll(IgnoredProperties.remove(settings, environment));
-        if (!settings.supervised()) { // otherwise the parent process has shown them
-            warnings.forEach(LOG::warn);
-        }
-        return settings;
     }
 
     /** Returns the client with which this program calls nodes and agents. */

@@ -23,13 +23,7 @@ class HealthGroupsTest {
     void groupsAreCheckedUnlessTheyNameAComponentOfOneKindOfProcess(
             String name, String value, boolean checked) {
         MockEnvironment environment = new MockEnvironment().withProperty(name, value);
-        HealthGroups.allowComponentsOfOtherProcesses(environment);
-        assertThat(
-                        environment.getProperty(
-                                "management.endpoint.health.validate-group-membership",
-                                Boolean.class,
-                                true))
-                .isEqualTo(checked);
+        assertThat(HealthGroups.validation(environment).containsValue(false)).isEqualTo(!checked);
     }
 
     @ParameterizedTest
@@ -41,8 +35,7 @@ class HealthGroupsTest {
     void aProbeKeepsAComponentInEachProcess(String given, boolean dashboard, String used) {
         String name = "management.endpoint.health.group.readiness.include";
         MockEnvironment environment = new MockEnvironment().withProperty(name, given);
-        HealthGroups.keepProbes(environment, dashboard);
-        assertThat(environment.getProperty(name)).isEqualTo(used);
+        assertThat(HealthGroups.probes(environment, !dashboard).getOrDefault(name, given)).isEqualTo(used);
     }
 
     @Test

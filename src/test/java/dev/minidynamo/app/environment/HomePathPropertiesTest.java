@@ -29,7 +29,7 @@ class HomePathPropertiesTest {
     void onlyPathsGetTheHomeFolder(String name, String given, String used) {
         environment.setProperty(name, given);
 
-        HomePathProperties.expand(environment, "expanded");
+        new EnvironmentSteps.BeforeFiles().postProcessEnvironment(environment, null);
 
         assertThat(environment.getProperty(name)).isEqualTo(used.replace("HOME", HOME));
     }
@@ -45,7 +45,7 @@ class HomePathPropertiesTest {
                 .getPropertySources()
                 .addFirst(new MapPropertySource("flags", Map.of("logging.file.path", "c")));
 
-        HomePathProperties.expand(environment, "expanded");
+        new EnvironmentSteps.BeforeFiles().postProcessEnvironment(environment, null);
 
         assertThat(environment.getProperty("logging.file.name")).isEqualTo(HOME + "/a");
         assertThat(environment.getProperty("logging.file.path")).isEqualTo("c");

@@ -25,7 +25,7 @@ class SettingWarningsTest {
                 .getPropertySources()
                 .addFirst(new SimpleCommandLinePropertySource(flag + "=hush"));
 
-        assertThat(SettingWarnings.of(environment, List.of(flag + "=hush")))
+        assertThat(SettingWarnings.ofRisks(environment, new String[] {flag + "=hush"}))
                 .singleElement()
                 .asString()
                 .startsWith(flag + " is on the command line, where other users")
@@ -34,7 +34,7 @@ class SettingWarningsTest {
 
     @Test
     void aSecretAmongTheOptionsOfJavaIsNamedToo() {
-        assertThat(SettingWarnings.of(environment, List.of("-Ddynamo.api-token=hush", "-jar")))
+        assertThat(SettingWarnings.ofRisks(environment, new String[] {"-Ddynamo.api-token=hush", "-jar"}))
                 .singleElement()
                 .asString()
                 .startsWith("-Ddynamo.api-token is on the command line");
@@ -43,7 +43,7 @@ class SettingWarningsTest {
     @Test
     void aSecretInAFileCausesNoWarning() {
         environment.setProperty("dynamo.secret", "hush");
-        assertThat(SettingWarnings.of(environment, List.of())).isEmpty();
+        assertThat(SettingWarnings.ofRisks(environment)).isEmpty();
     }
 
     @ParameterizedTest
