@@ -15,7 +15,8 @@ class BillOfMaterials {
     static void main(String... arguments) {
         Path file = Path.of(arguments[0]);
         if (!Files.exists(file)) {
-            return; // the plugin writes none if Maven is offline
+            // The plugin writes no bill if Maven is offline.
+            return;
         }
         JsonMapper json = JsonMapper.shared();
         JsonNode bill = json.readTree(file);

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 static final List<String> COMMANDS =
         List.of("put key value", "get key", "list", "export keys", "import keys", "status");
 
-/** Many times a usual start, so that only a process that hangs is given up. */
+/**
+ * The time limit of a process. It is many times a usual start, so only a process that hangs reaches it.
+ */
 static final Duration TIMEOUT = Duration.ofMinutes(3);
 
 Path folder;
@@ -66,7 +68,8 @@ Set<String> classesOfCommands() throws IOException, InterruptedException {
             arguments.add("--url=" + address);
             run(arguments.toArray(String[]::new));
             for (String line : Files.readAllLines(folder.resolve("one.classes"))) {
-                classes.add(line.replaceFirst(" id: \\d+$", "")); // each list counts from 0
+                // Removes the id of the class, because each list numbers its classes from 0.
+                classes.add(line.replaceFirst(" id: \\d+$", ""));
             }
         }
         return classes;
@@ -75,7 +78,9 @@ Set<String> classesOfCommands() throws IOException, InterruptedException {
     }
 }
 
-/** Reads the log, because another program that has taken the port could answer a request. */
+/**
+ * Waits until the node's log says that it is up. A request would not do, because another program that has taken the port could answer it.
+ */
 void awaitUp(Process node, Path log) throws IOException, InterruptedException {
     Instant end = Instant.now().plus(TIMEOUT);
     while (!Files.readString(log).contains("Node n1 is up")) {

@@ -12,13 +12,12 @@ static final Path JAR = Path.of("target/mini-dynamo.jar");
 static final Path PACKAGE = Path.of("target/dist/mini-dynamo");
 
 /**
- * Java accepts a class cache only if the jars have kept their times. jpackage copies files without
- * their times, but dpkg-deb sets later times back to this one.
+ * The time that the jars get. Java accepts a class cache only if the jars have the same times as when the cache was created. jpackage gives its copies the current time, but dpkg-deb sets all later times back to this one.
  */
 static final long FILE_TIME_SECONDS = Instant.now().getEpochSecond();
 
 /**
- * Packs the jar with a Java of its own, by the JDK's jpackage; see the profile "dist" of pom.xml.
+ * Packs the jar together with a Java runtime, with the JDK's jpackage. The profile "dist" of pom.xml runs this program.
  */
 void main(String[] arguments) throws Exception {
     delete(Path.of("target/dist")); // jpackage refuses a folder that exists
@@ -84,7 +83,9 @@ void addCommandCache() throws IOException, InterruptedException {
     install("with-cache", commands);
 }
 
-/** Trains the package's own Java, so that even the first cluster has a cache. */
+/**
+ * Records the class cache of nodes with the package's own Java, so that even the user's first cluster has a cache.
+ */
 void addNodeCache() throws IOException, InterruptedException {
     Path jar = PACKAGE.resolve("lib/app/mini-dynamo.jar");
     run(
@@ -118,7 +119,8 @@ void delete(Path folder) throws IOException {
 void run(String... command) throws IOException, InterruptedException {
     ProcessBuilder program = new ProcessBuilder(command).inheritIO();
     program.environment()
-            .put("DPKG_DEB_COMPRESSOR_TYPE", "gzip"); // most of it is compressed already
+            // Most of the package is compressed already, so the quick gzip is enough.
+            .put("DPKG_DEB_COMPRESSOR_TYPE", "gzip");
     program.environment().put("SOURCE_DATE_EPOCH", String.valueOf(FILE_TIME_SECONDS));
     program.environment()
             .put("XDG_CACHE_HOME", Path.of("target/dist/cache").toAbsolutePath().toString());

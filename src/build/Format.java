@@ -30,7 +30,9 @@ class Format {
         }
     }
 
-    /** Whether the file is formatted, or is so from now on. */
+    /**
+     * Whether the file is formatted. With {@code write}, formats the file and returns true.
+     */
     private static boolean isFormatted(Path file, boolean write) {
         try {
             String source = Files.readString(file);

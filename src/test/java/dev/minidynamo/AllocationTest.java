@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 
 /**
- * How many bytes the steps of a request allocate, by the count of the virtual machine that JMH's
- * profiler reads too; it does not depend on the speed of the machine.
+ * Checks how many bytes the steps of a request allocate. It reads the JVM's own count, as JMH's profiler does, so the result does not depend on the speed of the machine.
  */
 @Tag("slow")
 class AllocationTest {

@@ -51,7 +51,9 @@ class ArchitectureTest {
 
     private static final Path SOURCES = Path.of("src/main/java");
 
-    /** Calls that would let a clock, chance, a thread or a wait into the core. */
+    /**
+     * Calls that would bring a clock, randomness, a thread or a wait into the core.
+     */
     private static final List<Pattern> FORBIDDEN_CALLS =
             List.of(
                     Pattern.compile("java\\.lang\\.System\\.(currentTimeMillis|nanoTime)"),
@@ -63,7 +65,9 @@ class ArchitectureTest {
                             "java\\.util\\.concurrent\\.CompletableFuture\\.(get|join|\\w+Async)"),
                     Pattern.compile("java\\.util\\..*\\.(parallel|parallelStream)"));
 
-    /** The JDK's formatter would be a sixth of the program that browsers fetch. */
+    /**
+     * Calls of the JDK's formatter, which would make up a sixth of the program that browsers fetch.
+     */
     private static final Pattern FORMATTER =
             Pattern.compile("java\\.lang\\.String\\.format(ted)?|java\\.util\\.Formatter\\..*");
 
@@ -195,7 +199,9 @@ class ArchitectureTest {
                 .contains(Stream.of(inStore).map(name -> ">" + name + "<").toList());
     }
 
-    /** Only the classes at the top of the store, which build and serve a whole node, know both. */
+    /**
+     * Only the classes in the package {@code store} itself, which assemble a whole node, may use both the paper's parts and the extensions.
+     */
     @Test
     void thePartsOfThePaperDoNotDependOnAnExtension() {
         String store = PackageRules.BASE + ".store";
@@ -274,7 +280,9 @@ class ArchitectureTest {
                                 describe("belong to a port", ArchitectureTest::isForbiddenType)));
     }
 
-    /** The build of the lessons finds what a browser lacks of these packages. */
+    /**
+     * If browsers lack a class within the allowed packages, the build of the lessons fails instead.
+     */
     @Test
     void whatRunsInABrowserUsesNoLibraryAndTheSimplerHalfOfTheJdk() {
         check(

@@ -15,7 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the benchmarks and the count of allocations put through the steps of a request. */
+/**
+ * The input with which the benchmarks and {@link AllocationTest} run the steps of a request.
+ */
 final class HotPathInput {
 
     static final NodeId N1 = new NodeId("n1");

@@ -4,9 +4,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 
 /**
- * Disables {@code spring.main.lazy-initialization}. The constructors of a node's beans wait for the
- * event loop, which would deadlock if it needed a bean meanwhile. Those of a dashboard subscribe to
- * events, and would miss the first ones.
+ * Disables {@code spring.main.lazy-initialization}. The constructors of a node's beans wait for the event loop, so the loop would deadlock if it had to create a bean. The beans of a dashboard subscribe to events, and would miss the first events if they were created late.
  */
 public final class EagerBeans implements LazyInitializationExcludeFilter {
 

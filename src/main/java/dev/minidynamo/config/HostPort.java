@@ -30,7 +30,9 @@ public record HostPort(String host, int port) {
             "host:port with a host of letters, digits, '.' and '-' and a port from 1 to 65535, such"
                     + " as 127.0.0.1:9001";
 
-    /** A local server accepts at once, but a refusal can take seconds on Windows. */
+    /**
+     * A server on this machine accepts a connection at once, but Windows can take seconds to refuse one.
+     */
     private static final int PROBE_TIMEOUT_MILLIS = 200;
 
     private static final Pattern TEXT = Pattern.compile("(\\[.*]|[A-Za-z0-9.-]*):(\\d{1,5})");
@@ -95,7 +97,9 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Whether another program has the port; throws other reasons why it cannot be bound. */
+    /**
+     * Whether another program has the port. Throws if the address cannot be bound for any other reason.
+     */
     private static boolean isTaken(InetSocketAddress address) throws IOException {
         try {
             tryToBind(address);
@@ -108,7 +112,9 @@ public record HostPort(String host, int port) {
         return overlapsWithAServer(address, OperatingSystem.CURRENT);
     }
 
-    /** Whether a server answers at an address of this machine although it could be bound. */
+    /**
+     * Whether a server already answers at an address that could be bound. Some systems let a program bind 127.0.0.1:8080 while another program listens on *:8080.
+     */
     static boolean overlapsWithAServer(InetSocketAddress address, OperatingSystem system) {
         if (!system.allowsOverlappingBinds()) {
             return false;
@@ -125,7 +131,9 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** The system describes errors in the user's language, so this compares with a known one. */
+    /**
+     * Whether an error means that the port is in use. The system describes errors in the user's language, so this method provokes that error on another port, and compares the messages.
+     */
     private static boolean isPortInUse(IOException error) {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             tryToBind(new InetSocketAddress(probe.getInetAddress(), probe.getLocalPort()));

@@ -32,7 +32,9 @@ final class NodesFileParser {
             "the fields are cluster, nodes (each with id, addr, zone, agent), vnodes, n, r, w,"
                     + " siblings";
 
-    /** The usual reasons for invalid JSON, by what a line contains outside its quoted texts. */
+    /**
+     * Common mistakes in JSON. Each pattern is searched in the invalid line, outside its quoted texts.
+     */
     private static final List<Map.Entry<Pattern, String>> COMMON_MISTAKES =
             List.of(
                     mistake("//|/\\*|#", "JSON does not allow comments"),
@@ -128,7 +130,8 @@ final class NodesFileParser {
 
     private static String explain(JacksonException failure, byte[] json) {
         TokenStreamLocation location = failure.getLocation();
-        if (location == null) { // a limit of the parser, such as the length of a number
+        // A limit of the parser, such as the length of a number, is reported without a location.
+        if (location == null) {
             return "invalid JSON; " + failure.getOriginalMessage();
         }
         String line =

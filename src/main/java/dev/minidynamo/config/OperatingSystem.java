@@ -1,8 +1,7 @@
 package dev.minidynamo.config;
 
 /**
- * What differs between systems, and cannot be found out by trying. Code that depends on it takes
- * the system as a parameter, so that tests reach each case on any machine.
+ * The differences between operating systems that the program cannot find out by trying. Code that depends on them takes the system as a parameter, so that tests can cover each system on any machine.
  */
 public enum OperatingSystem {
     /** Also stands for other kinds of Unix. */

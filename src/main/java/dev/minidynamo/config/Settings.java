@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * @param id the node to run, by its id in nodes.json; without it, the whole cluster runs
  * @param node the node of an agent, by its id in nodes.json
  * @param config the file that describes the cluster
- * @param clusterSize the number of nodes if there is no nodes.json
- * @param firstPort the port of the dashboard if there is no nodes.json; the nodes get the ports
+ * @param clusterSize the number of nodes of the default cluster
+ * @param firstPort the port of the default cluster's dashboard; the nodes get the ports
  *     after it
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
@@ -127,7 +127,7 @@ public record Settings(
     private static final int MAX_PORT = 65_535;
 
     public Settings {
-        // The binder treats an empty text as not set, so it cannot serve as a default value.
+        // These defaults are set here, because the binder treats an empty default as not set.
         id = Objects.requireNonNullElse(id, "");
         node = Objects.requireNonNullElse(node, "");
         config = HomePath.expand(config);

@@ -8,7 +8,9 @@ import java.util.Optional;
 /** Finds the name that a user has probably mistyped. */
 public final class SpellingSuggester {
 
-    /** With more wrong letters, the user has probably meant another word. */
+    /**
+     * A name may have one wrong letter per this many letters. With more, the user has probably meant another word.
+     */
     private static final int LETTERS_PER_TYPO = 3;
 
     private SpellingSuggester() {}

@@ -71,7 +71,9 @@ public final class UnknownSettingsCheck {
         return warnings;
     }
 
-    /** Returns false for a name that deserves a warning, and throws for one that is a mistake. */
+    /**
+     * Returns true if the name is accepted, and false if it deserves a warning. Throws if it is certainly a mistake.
+     */
     private static boolean isAccepted(
             String given, Map<String, RecordComponent> known, boolean variable) {
         Matcher parts = SETTING.matcher(given);

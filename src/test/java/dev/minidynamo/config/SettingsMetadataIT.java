@@ -10,7 +10,9 @@ import tools.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The description of the settings for IDEs, which the build makes from {@link Settings}. */
+/**
+ * Tests the description of the settings for IDEs, which the build generates from {@link Settings}.
+ */
 class SettingsMetadataIT {
 
     @Test

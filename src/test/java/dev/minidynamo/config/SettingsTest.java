@@ -133,7 +133,9 @@ class SettingsTest {
         assertThat(settings.apiToken()).isEqualTo("${HUSH}");
     }
 
-    /** What the flags of the first Mini Dynamo meant. */
+    /**
+     * The values keep the meaning that they had in the first Mini Dynamo, which was written in Go.
+     */
     @Test
     void zeroIsReadAsGoReadIt() {
         Settings settings = given("ae", "0", "ae-max", "0", "snap-interval", "0", "kvwal", "/d/x");

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Lets a visitor's function count the stored copies of a write. The store's rule, {@code
- * OwnWriteQuorumRule}, always counts the copies that are still possible.
+ * Lets a visitor's function count the stored copies of a write. The coordinator also calls this rule to count the copies that may still be stored. That count always comes from the store's own rule, {@code OwnWriteQuorumRule}.
  */
 final class WriteQuorumRule {
 

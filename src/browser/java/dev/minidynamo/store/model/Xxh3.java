@@ -16,7 +16,8 @@ final class Xxh3 {
     private static final long PRIME64_5 = 0x27d4eb2f165667c5L;
 
     private static final int STRIPE = 64;
-    private static final int STRIPES = 16; // in a block
+    // The number of stripes in a block.
+    private static final int STRIPES = 16;
     private static final long HALF = 0xffff_ffffL;
 
     private static final byte[] SECRET =

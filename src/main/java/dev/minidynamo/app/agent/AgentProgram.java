@@ -39,7 +39,9 @@ import java.util.Set;
 /** Runs one node as a child process, which a dashboard on another machine can control. */
 public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
 
-    /** The node is started before the beans are created, so that both start at the same time. */
+    /**
+     * The node, which is started before the beans are created, so that it starts in parallel with the agent.
+     */
     record Startup(NodeProcessLauncher launcher, ProcessSupervisor supervisor) {}
 
     @Configuration(proxyBeanMethods = false)

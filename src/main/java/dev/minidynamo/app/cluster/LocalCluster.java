@@ -37,10 +37,14 @@ import java.util.stream.Stream;
  */
 final class LocalCluster implements NodePlanner {
 
-    /** The time in which the process of a node ends after the node has left the ring. */
+    /**
+     * How long to wait for the process of a node to end after the node has left the ring.
+     */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A change takes a few seconds. After 15 seconds, the nodes log what holds it up. */
+    /**
+     * How long to wait for a change of the ring. A change usually takes a few seconds, and after 15 seconds the nodes log what delays it.
+     */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(25);
 
     private static final long POLL_NANOS = 100_000_000;
@@ -82,14 +86,17 @@ final class LocalCluster implements NodePlanner {
                 folders.nodes());
     }
 
-    /** Returns the file that comes with the program, or null if the folder has none. */
+    /**
+     * Returns the cluster in the unedited nodes.json of the repository, or null if the working folder has no such file.
+     */
     private @Nullable ClusterConfig shippedFile() {
         try {
             return settings.config().equals(NodesFile.NAME) && Files.exists(Path.of(NodesFile.NAME))
                     ? NodesFile.readDefault(DefaultCluster.SIZE, settings, environment)
                     : null;
         } catch (CommandException overridden) {
-            return null; // A setting such as DYNAMO_N=5 fits only a larger cluster.
+            // A setting such as DYNAMO_N=5 does not fit the file's three nodes.
+            return null;
         }
     }
 
@@ -137,7 +144,7 @@ final class LocalCluster implements NodePlanner {
         try {
             StartFacts facts = readFacts();
             StartPlan plan = decide(facts);
-            // A node that no file lists keeps its address, because the others know no other.
+            // A node that is not in the file keeps its address, because the other nodes would not learn a new one.
             String address =
                     isListed(id, plan) ? plan.file().member(id).address() : previous.address();
             return launchSpec(id, address, clusterFlags(id, facts, plan));
@@ -205,8 +212,7 @@ final class LocalCluster implements NodePlanner {
     }
 
     /**
-     * Returns the address for a new node. A member that restarts uses the addresses in its file, so
-     * a listed name gets its listed address, and no other name gets a listed port.
+     * Returns the address for a new node. If the file lists the name, the node gets the address in the file. Otherwise it gets a port that the file does not use. Both rules are needed because a member that restarts takes the addresses from its file.
      */
     static HostPort addressFor(NodeId name, ClusterConfig members, ClusterConfig file) {
         if (file.ids().contains(name)) {

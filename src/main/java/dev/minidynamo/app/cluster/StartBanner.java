@@ -14,7 +14,9 @@ import java.util.function.UnaryOperator;
  */
 final class StartBanner {
 
-    /** The size that the advice suggests. With N=3, each key then has two fallbacks. */
+    /**
+     * The number of nodes that {@link #advice} suggests. With N=3, each key then has two fallbacks.
+     */
     private static final int LARGER_SIZE = 5;
 
     private StartBanner() {}
@@ -38,7 +40,9 @@ final class StartBanner {
         return lines;
     }
 
-    /** Returns the address of a member that runs, for the commands. */
+    /**
+     * Returns the address of a running member, for the example commands in the banner.
+     */
     static String firstAddress(StartPlan plan, ClusterConfig ring) {
         return addressOf(
                 ring.nodes().stream()
@@ -53,14 +57,18 @@ final class StartBanner {
                 || plan.nodes().stream().anyMatch(started -> started.id().equals(node.id()));
     }
 
-    /** Whether a member has no address any more, unlike one that runs on another machine. */
+    /**
+     * Whether a member is not started because the file has dropped it or its address is unknown. Returns false for a member that runs on another machine.
+     */
     private static boolean isLeftOut(Member node, StartPlan plan) {
         return !isStarted(node, plan)
                 && (!plan.cluster().ids().contains(node.id())
                         || Member.isPlaceholder(node.address()));
     }
 
-    /** The ring that a node has saved can have older addresses than the plan. */
+    /**
+     * Prefers the address in the plan, because a node's saved ring can have an older one.
+     */
     private static String addressOf(Member node, StartPlan plan) {
         ClusterConfig planned = plan.cluster();
         return (planned.ids().contains(node.id()) ? planned.member(node.id()) : node).address();
@@ -74,7 +82,7 @@ final class StartBanner {
     static List<String> advice(
             StartFacts facts, StartPlan plan, ClusterConfig ring, boolean hasOtherPorts) {
         int size = ring.nodes().size();
-        // With a member that has another name or runs elsewhere, --nodes may be refused.
+        // If a member has a name other than n1, n2, …, or runs on another machine, a start with --nodes may be refused. So it is not suggested.
         if (!DefaultCluster.hasItsNames(ring.ids())
                 || !ring.nodes().stream().allMatch(node -> isStarted(node, plan))) {
             return List.of();
@@ -83,7 +91,7 @@ final class StartBanner {
         if (size < LARGER_SIZE) {
             lines.add("For more nodes, start again with --nodes=" + LARGER_SIZE + ".");
         }
-        // The file of the default cluster would give any other cluster fewer nodes or other ports.
+        // The default nodes.json has three nodes on the usual ports. It is suggested only if it describes the running cluster.
         if (size == DefaultCluster.SIZE && !hasOtherPorts) {
             lines.add(
                     "To configure more, edit nodes.json."

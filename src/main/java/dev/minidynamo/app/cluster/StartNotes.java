@@ -13,10 +13,14 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Puts a {@link StartPlan} into words: what the start changes, and what it cannot follow. */
+/**
+ * Describes a {@link StartPlan} to the user: what the start changes, and which parts of nodes.json it cannot apply.
+ */
 final class StartNotes {
 
-    /** A setting of the ring, by its name in messages. */
+    /**
+     * A setting of the ring, with the name that it has in messages.
+     */
     private record Setting(String name, Function<ClusterConfig, Object> value) {}
 
     private static final List<Setting> SETTINGS =
@@ -66,8 +70,7 @@ final class StartNotes {
     }
 
     /**
-     * Returns the line about the plan for the next start, or none if that changes nothing. A node
-     * that has just joined runs without the file, so the file's settings have to wait.
+     * Returns a line about what the next start will change, or no line if it will change nothing. A node that has just joined has not read nodes.json, so changed settings in that file take effect only at the next start.
      */
     static List<String> linesAboutNextStart(StartPlan next) {
         int size = next.file().nodes().size();
@@ -116,8 +119,7 @@ final class StartNotes {
     }
 
     /**
-     * Returns what the file says and the cluster will not do, with the way to change that. With
-     * {@code --nodes}, or without a file, the user has asked for nothing that could differ.
+     * Returns a sentence for each part of nodes.json that the cluster will not apply, with advice on how to apply it. There are no such parts if the user has given {@code --nodes}, or has no file.
      */
     static List<String> differences(StartFacts facts, Membership saved, ClusterConfig cluster) {
         ClusterConfig file = facts.file();

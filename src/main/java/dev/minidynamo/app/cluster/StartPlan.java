@@ -102,8 +102,7 @@ record StartPlan(
         if (requested == null || requested == size || requested == saved.staying().size()) {
             return "";
         }
-        // A larger default cluster must not list a member that runs elsewhere, and so start it
-        // here.
+        // The cluster must not grow if the larger default cluster would list a member that runs on another machine. That member would then be started here too.
         boolean mayGrow =
                 saved.membersFromFile()
                         || (facts.isDefault()
@@ -117,8 +116,7 @@ record StartPlan(
     }
 
     /**
-     * Refuses the start if the nodes would refuse the file because it lacks members, and these have
-     * their folders here. They would not be started, so many keys could not be read.
+     * Returns why the start is refused, or an empty text. It is called if the nodes would refuse the file because it lacks too many members. If these members have their data folders on this machine, they would not be started, and many keys could not be read.
      */
     private static String refusalOfDataLeftOut(
             StartFacts facts, Membership saved, ClusterConfig file) {

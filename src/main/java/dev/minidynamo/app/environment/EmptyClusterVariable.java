@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /**
  * An empty {@code DYNAMO_CLUSTER} stands for the name in nodes.json, but earlier releases took it
  * for the name "default". A cluster that has data under this name keeps it, because the name is
- * part of the ring, and nodes that are not upgraded yet would refuse another one.
+ * part of the ring, and nodes that are not upgraded yet would refuse any other name.
  */
 public final class EmptyClusterVariable {
 

@@ -48,13 +48,13 @@ record FolderUser(
                     program,
                     stateOf(program));
         } catch (IOException unreadable) {
-            return null; // Opening the folder reports this.
+            // The error is reported when the folder is opened.
+            return null;
         }
     }
 
     /**
-     * Whether the parent of a node would start it again. On Windows, Java reports only the
-     * executable of a process; a supervisor starts its nodes with its own.
+     * Whether the parent of a node is a supervisor, which would start the node again. On Windows, Java reports only the executable of a process, and not its flags. There, a parent counts as a supervisor if it runs the same executable as the node.
      */
     static boolean supervises(ProcessHandle.Info parent, ProcessHandle.Info node) {
         return node.commandLine()
@@ -63,7 +63,9 @@ record FolderUser(
                         node.command().isPresent() && node.command().equals(parent.command()));
     }
 
-    /** An older Java starts the program in a second process, and Ctrl+Z suspends both. */
+    /**
+     * Returns the id of a process, preceded by the id of its launcher if it has one. If the default Java is too old, a launcher runs the program in a second process, and Ctrl+Z suspends both.
+     */
     private static List<Long> withLauncher(ProcessHandle process) {
         String commandLine = process.info().commandLine().orElse("");
         return process.parent()

@@ -36,10 +36,14 @@ public record NodeDataFolders(Path root) {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeDataFolders.class);
 
-    /** The folder for the folders of removed nodes whose names are used again. */
+    /**
+     * The folder to which the data folder of a removed node is moved when its name is used again.
+     */
     private static final String FORMER = "former-nodes";
 
-    /** The memory for checking that a folder has no keys. A folder that needs more is kept. */
+    /**
+     * The memory limit for checking that a folder has no keys. A folder that exceeds it is kept.
+     */
     private static final long MAX_KEY_BYTES = 16 << 20;
 
     public Path of(NodeId node) {
@@ -99,7 +103,9 @@ public record NodeDataFolders(Path root) {
         return all().stream().anyMatch(folder -> hasDataOf(cluster, folder));
     }
 
-    /** Whether a folder has data of this cluster. A backup names it only in its ring. */
+    /**
+     * Whether a folder has data of this cluster. A backup has no node.json, so the cluster's name is then taken from the saved ring.
+     */
     public static boolean hasDataOf(String cluster, Path folder) {
         try {
             String identity = Files.readString(folder.resolve("node.json"));
@@ -167,7 +173,9 @@ public record NodeDataFolders(Path root) {
         return last != null && !last.contains(node);
     }
 
-    /** Whether the others have removed the node while it was down, and it is still down. */
+    /**
+     * Whether the other members have removed the node while it was down, and it is still down.
+     */
     private boolean wasRemoved(NodeId node) throws IOException {
         Membership last = ring(of(node));
         Membership newest = last == null ? null : newestRing(last.config().cluster());

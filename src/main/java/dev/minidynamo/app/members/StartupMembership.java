@@ -109,7 +109,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
 
     private static StartupMembership joining(
             NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment environment) {
-        // The default cluster may have moved to other ports, so its members know better.
+        // A default cluster may run on other ports than its file says, so the addresses come from its members.
         boolean isDefault = NodesFile.isDefault(settings.config());
         ClusterConfig file =
                 isDefault ? null : NodesFile.readIfContains(id, settings.config(), environment);
@@ -176,9 +176,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
     }
 
     /**
-     * Returns {@code updated} with the node's saved address if the node is started at that address.
-     * If the members have another one for it, this machine was replaced, and must not take the
-     * address of the new machine for its own.
+     * Returns {@code updated} with the node's saved address if the node is started at that address. If the members know the node under another address, a new machine has replaced this one. This node must then not mistake the new machine's address for its own.
      */
     static ClusterConfig keepingOwnAddress(
             NodeId id, Membership saved, ClusterConfig updated, @Nullable HostPort given) {

@@ -108,7 +108,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         } else {
             NodesFileWarnings.ofQuorums(cluster).forEach(LOG::warn);
         }
-        // Also below a parent, which has not read the file again if only this node restarts.
+        // A supervised node warns too, because its parent does not read the file again when only this node restarts.
         NodesFileWarnings.ofSiblings(cluster).forEach(LOG::warn);
         HostPort listen =
                 ListenAddressResolver.orUsual(
@@ -190,7 +190,9 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         }
     }
 
-    /** Finds the place of this node. Holds its port if the user has not chosen one. */
+    /**
+     * Finds this node's cluster and address. If the node joins and the user has chosen no address, reserves a free port for it.
+     */
     private static StartupMembership findMembership(
             Settings settings, TlsSettings tls, GenericApplicationContext application) {
         ConfigurableEnvironment environment = application.getEnvironment();

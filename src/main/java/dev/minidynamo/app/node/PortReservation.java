@@ -11,8 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /**
- * Keeps a port that this process has chosen from other programs until the web server starts. So
- * nodes that are started at the same time choose different ports.
+ * Occupies a port that this process has chosen, until its web server starts. Nodes that are started at the same time therefore choose different ports.
  */
 final class PortReservation implements SmartLifecycle {
 

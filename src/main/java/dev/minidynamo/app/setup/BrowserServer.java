@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What the servers for browsers share: their address, who may enter, and their URL. */
+/**
+ * What all servers for browsers have in common: their address, their access control, and their URL.
+ */
 public final class BrowserServer {
 
     private BrowserServer() {}

@@ -78,7 +78,9 @@ final class ManagementPortConfiguration {
         return new ManagementAccessFilter(endpoints, guards);
     }
 
-    /** Returns the filter that asks for everything that the main port asks for. */
+    /**
+     * Returns a filter that requires of a request everything that the main port requires.
+     */
     static Filter guard(
             OpenPort port, OpenPort mainPort, Settings settings, ControlAccessFilter mainGuard) {
         if (port.isWeakerThan(mainPort)) {
@@ -88,7 +90,7 @@ final class ManagementPortConfiguration {
         if (port.address().loopback() || settings.insecure() || mainGuard.needsSecret()) {
             return mainGuard;
         }
-        // The main port relies on the loopback interface, which does not protect this port.
+        // The main port needs no secret because only this machine can reach it. Other machines can reach the management port.
         return settings.secrets().isEmpty()
                 ? closed("other machines can reach it; set DYNAMO_SECRET")
                 : new ControlAccessFilter(

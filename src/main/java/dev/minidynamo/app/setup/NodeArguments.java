@@ -34,7 +34,8 @@ public record NodeArguments(CommandLineFlags flags, Settings settings) {
         arguments.add("--data-dir=" + data);
         arguments.add("--fault-injection=" + faultInjection);
         arguments.add("--supervised");
-        if (settings.insecure() && !flags.has("insecure")) { // it may be a default of the image
+        // The setting may be a default of the container image, which a node would not inherit.
+        if (settings.insecure() && !flags.has("insecure")) {
             arguments.add("--insecure=true");
         }
         arguments.addAll(flags.inherited());

@@ -59,7 +59,8 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof JettyServletWebServerFactory factory) {
-            if (!requirements.tls()) { // TlsSettings has already tried the bundle of tls
+            // With the setting tls, TlsSettings has already checked the key.
+            if (!requirements.tls()) {
                 requireUsableKey(factory);
             }
             factory.addServerCustomizers(this::record);
@@ -82,7 +83,9 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
         }
     }
 
-    /** Spring Boot takes the connectors away from the server until it opens them. */
+    /**
+     * Records the server and its ports. This cannot be done later, because Spring Boot removes the connectors from the server until it opens them.
+     */
     void record(Server configured) {
         server = configured;
         for (Connector connector : configured.getConnectors()) {
@@ -102,7 +105,9 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
         ports.forEach(requirements::check);
     }
 
-    /** The gate of a node checks access itself. Any other gate leaves this to a filter. */
+    /**
+     * Whether the server checks access. The gate of a node does so itself, while the gate of a dashboard needs a filter for it.
+     */
     private static boolean isGuarded(Server server) {
         return server.getDescendant(NodeRequestGate.class) != null
                 || (server.getDescendant(DashboardRequestGate.class) != null

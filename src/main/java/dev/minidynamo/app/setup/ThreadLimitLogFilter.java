@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Shows each logged failure to {@link ThreadLimit}, and drops those that the limit has caused,
- * because their stack traces would suggest a bug.
+ * Passes each logged failure to {@link ThreadLimit}. Drops the failures that the limit on threads has caused, because their stack traces would suggest a bug.
  */
 final class ThreadLimitLogFilter extends TurboFilter {
 
@@ -35,7 +34,7 @@ final class ThreadLimitLogFilter extends TurboFilter {
             @Nullable String format,
             @Nullable Object @Nullable [] arguments,
             @Nullable Throwable failure) {
-        // A failure that follows the arguments of a message is still among them.
+        // In a call such as LOG.warn("{}", x, failure), the failure is the last argument.
         Throwable cause =
                 arguments != null
                                 && arguments.length > 0

@@ -16,8 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A user's folder, without processes: the file, the ring that the nodes have saved, and the nodes
- * that have a data folder. The ring follows a file by the store's own rule.
+ * A model of a user's folder, without processes: nodes.json, the ring that the nodes have saved, and the nodes that have a data folder. The store's own rule decides how a changed file changes the ring.
  *
  * @param file null if the folder has no nodes.json
  * @param ring null before the first start
@@ -72,7 +71,9 @@ record ClusterModel(ClusterConfig file, Membership ring, Set<NodeId> folders) {
         return new ClusterModel(edited, ring, folders);
     }
 
-    /** Runs the nodes of the plan until the ring is as they make it. A refused start runs none. */
+    /**
+     * Returns the state after a start, once the nodes have made their changes to the ring. A refused start changes nothing.
+     */
     ClusterModel start(Integer nodesFlag) {
         StartPlan plan = plan(nodesFlag);
         if (!plan.refusal().isEmpty()) {

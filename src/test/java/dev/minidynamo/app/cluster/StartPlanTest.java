@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Set;
 
-/** The words and addresses of single starts. {@link StartHistoriesTest} has all histories. */
+/**
+ * Tests the messages and addresses of single starts. {@link StartHistoriesTest} tests sequences of starts.
+ */
 class StartPlanTest {
 
     private static final NodeId N2 = new NodeId("n2");

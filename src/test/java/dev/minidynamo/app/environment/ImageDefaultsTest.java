@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which defaults the image has. {@code .ci/test-image} tests their rank, in containers. */
+/**
+ * Tests which defaults the image has. {@code .ci/test-image} tests their precedence, in containers.
+ */
 class ImageDefaultsTest {
 
     @TempDir Path root;

@@ -24,7 +24,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What keeps a node that is started with {@code --join} from starting. */
+/**
+ * Tests the reasons for which a node with {@code --join} refuses to start.
+ */
 @Tag("slow")
 class JoinTest extends CommandLineFixture {
 
@@ -85,7 +87,9 @@ class JoinTest extends CommandLineFixture {
         }
     }
 
-    /** What ends this start comes after the node knows its place. */
+    /**
+     * The error about the taken port shows that the node has found its cluster, because the port is checked afterwards.
+     */
     @Test
     void aNodeInTheFileStartsTheClusterIfNoSeedAnswers() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
@@ -110,7 +114,9 @@ class JoinTest extends CommandLineFixture {
         }
     }
 
-    /** The next member is asked; what ends this start comes after all that. */
+    /**
+     * The first seed does not answer. The error about the taken port shows that the second seed was asked.
+     */
     @Test
     void oneMemberThatAnswersIsEnough() throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 200);

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the folders of a stopped cluster tell of it. */
+/**
+ * Tests what can be learned about a stopped cluster from its data folders.
+ */
 class NodeDataFoldersTest {
 
     private static final NodeId N3 = new NodeId("n3");

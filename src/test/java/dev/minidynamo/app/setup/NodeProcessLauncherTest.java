@@ -44,7 +44,9 @@ class NodeProcessLauncherTest {
 
     private static final NodeId N1 = new NodeId("n1");
 
-    /** A program that waits for these words goes on to ask the dashboard. */
+    /**
+     * A script that waits for the report that a node is up uses the dashboard next.
+     */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no sleep")
     void aNodeIsNotSaidToBeUpBeforeItsDashboardListens(CapturedOutput output) throws IOException {

@@ -25,7 +25,9 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import java.util.List;
 import java.util.Set;
 
-/** What a port must have. No port is opened; {@code BootPropertiesIT} starts real servers. */
+/**
+ * Tests the requirements on a port without opening one. {@code BootPropertiesIT} starts real servers.
+ */
 class PortCheckTest {
 
     @ParameterizedTest
