@@ -44,19 +44,35 @@ record InUseAdvice(OperatingSystem system) {
     }
 
     /**
-     * Returns the end of a sentence about a port, and the advice.
+     * Returns the end of a sentence about a port, and the advice. Killing the process that has the
+     * port is not advised for Mini Dynamo: a cluster or an agent would start its node again, and a
+     * suspended process would not end.
      *
      * @param otherWay what the user can do instead of ending the program; may be empty
      */
     String portIsTaken(int port, PortUser user, String otherWay) {
+        String stop =
+                "stop it where you started it, for example with Ctrl+C in its terminal"
+                        + (system == OperatingSystem.WINDOWS
+                                ? ""
+                                : " (after Ctrl+Z, type fg first)");
+        if (user != PortUser.UNKNOWN) {
+            return "in use by %s. To free the port, %s.%s"
+                    .formatted(
+                            user.words(), stop, otherWay.isEmpty() ? "" : " Or " + otherWay + ".");
+        }
         String findProcess =
                 switch (system) {
                     case LINUX -> "ss -ltnp 'sport = :" + port + "'";
                     case MACOS -> "lsof -nP -iTCP:" + port + " -sTCP:LISTEN";
                     case WINDOWS -> "netstat -ano | findstr :" + port;
                 };
-        return "in use by %s. End that program%s. To see its process id, run: %s"
-                .formatted(user.words(), otherWay.isEmpty() ? "" : ", or " + otherWay, findProcess);
+        return "in use by %s. If that is Mini Dynamo, %s. Otherwise end that program%s. To see its process id, run: %s"
+                .formatted(
+                        user.words(),
+                        stop,
+                        otherWay.isEmpty() ? "" : ", or " + otherWay,
+                        findProcess);
     }
 
     private static String processesOf(FolderUser user) {

@@ -102,13 +102,19 @@ public final class InUseCheck {
         if (node != null && user != null && isSame(node, user)) {
             throw unavailable(ADVICE.nodeRuns(node.value(), user));
         }
-        HostPort free = address.nextFreeBeside(nodes);
+        PortUser portUser = PortUser.at(address);
+        // The member itself may have the port, with another folder. It would then run twice.
+        boolean mayRunAlready = node != null && isMember(node) && portUser != PortUser.UNKNOWN;
+        HostPort free = mayRunAlready ? null : address.nextFreeBeside(nodes);
         throw unavailable(
                 "%s cannot listen on %s: the port is %s"
                         .formatted(
                                 server,
                                 address,
-                                aboutPort(address, free == null ? "" : otherWay.apply(free))));
+                                ADVICE.portIsTaken(
+                                        address.port(),
+                                        portUser,
+                                        free == null ? "" : otherWay.apply(free))));
     }
 
     /** The other nodes have to learn a member's new address, so a flag of this node is no help. */

@@ -9,10 +9,10 @@ import java.time.Duration;
 
 /** The kind of program that has a port of this machine. */
 enum PortUser {
-    NODE("another node of Mini Dynamo"),
+    NODE("a node of Mini Dynamo"),
     DASHBOARD("a dashboard of Mini Dynamo"),
-    /** Also stands for a Mini Dynamo that is suspended, or that uses TLS. */
-    OTHER("another program");
+    /** Any other program, but also an agent, or a Mini Dynamo that is suspended or uses TLS. */
+    UNKNOWN("a program that has not identified itself");
 
     /** Delays the error only if the program does not answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -38,9 +38,9 @@ enum PortUser {
             if (ServerHeader.NODE.equals(kind)) {
                 return NODE;
             }
-            return ServerHeader.DASHBOARD.equals(kind) ? DASHBOARD : OTHER;
+            return ServerHeader.DASHBOARD.equals(kind) ? DASHBOARD : UNKNOWN;
         } catch (IOException | IllegalArgumentException noAnswer) {
-            return OTHER;
+            return UNKNOWN;
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.minidynamo.config.OperatingSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -41,8 +42,18 @@ class InUseAdviceTest {
     @ParameterizedTest
     @CsvSource({"LINUX, ss -ltnp", "MACOS, lsof -nP", "WINDOWS, netstat -ano"})
     void theWayToFindAProgramFitsTheSystem(OperatingSystem system, String command) {
-        assertThat(new InUseAdvice(system).portIsTaken(9001, PortUser.OTHER, ""))
-                .contains("End that program. To see its process id, run: " + command, ":9001");
+        assertThat(new InUseAdvice(system).portIsTaken(9001, PortUser.UNKNOWN, ""))
+                .contains("end that program. To see its process id, run: " + command, ":9001");
+    }
+
+    @ParameterizedTest
+    @EnumSource(PortUser.class)
+    void miniDynamoIsStoppedWhereItWasStarted(PortUser user) {
+        assertThat(LINUX.portIsTaken(9001, user, "move"))
+                .containsSubsequence("stop it where you started it", "type fg first", " move.");
+        assertThat(new InUseAdvice(OperatingSystem.WINDOWS).portIsTaken(9001, user, ""))
+                .contains("Ctrl+C")
+                .doesNotContain("Ctrl+Z");
     }
 
     @Test

@@ -129,7 +129,7 @@ class JoinTest extends CommandLineFixture {
                     .startsWith(
                             "mini-dynamo: node n4 cannot listen on "
                                     + listen
-                                    + ": the port is in use by another program");
+                                    + ": the port is in use by a program that");
         }
     }
 

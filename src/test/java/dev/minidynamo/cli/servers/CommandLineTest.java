@@ -300,7 +300,7 @@ class CommandLineTest extends CommandLineFixture {
             String line =
                     " cannot listen on "
                             + address
-                            + ": the port is in use by another program. End that program, or"
+                            + ": the port is in use by a program .* Otherwise end that program, or"
                             + " %s.*\\s+";
             assertThat(run("--id=n1", cluster(address))).isEqualTo(1);
             assertThat(err.toString()).matches("mini-dynamo: node n1" + line.formatted("write"));

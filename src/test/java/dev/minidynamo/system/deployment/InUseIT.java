@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,8 +60,8 @@ class InUseIT {
                 .endsWith("by n1 (process " + pid + "); give this node its own --data-dir.");
         assertThat(refusal(2, node("n1", "--listen=" + address(2)))).contains("already running");
         assertThat(refusal(1, "--id=n1", config, data("elsewhere")))
-                .contains("in use by another node of Mini Dynamo")
-                .doesNotContain(address(1));
+                .contains("in use by a node of Mini Dynamo", "stop it where you started it")
+                .doesNotContain("nodes.json", "run: ");
         String twice = refusal(1, node("n1"));
         assertThat(twice).contains("n1 is already running (process " + pid + ")");
         assertThat(refusal(1, "export", data("n1"), "--partial")).endsWith(commandIn(twice));
@@ -90,13 +91,31 @@ class InUseIT {
         start(cluster);
     }
 
+    /** From another folder, the processes cannot be found, so the advice has no command. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aClusterInAnotherFolderIsStoppedWhereItWasStarted() throws IOException {
+        String port = "--port=" + ports.get(0);
+        String[] elsewhere = {"--id=n1", port, "--nodes=1", data("elsewhere")};
+        RealProcess cluster = startProcess(port, "--nodes=1", allData, NO_CACHE);
+        assertThat(refusal(1, elsewhere)).endsWith("its terminal (after Ctrl+Z, type fg first).");
+        cluster.setPaused(true);
+        assertThat(refusal(1, port, "--nodes=1", data("elsewhere")))
+                .containsSubsequence("If that is Mini Dynamo", "type fg first", "Otherwise");
+
+        cluster.setPaused(false);
+        cluster.terminate();
+
+        start(elsewhere);
+    }
+
     @Test
     void aMemberWhosePortIsTakenMovesToAnAddressAtWhichItsPeerFindsIt() throws IOException {
         String next = "127.0.0.1:" + (ports.get(0) + 1);
         writeFile(address(0), next);
         try (ServerSocket _ = take(0)) {
             String message = refusal(1, node("n1"));
-            assertThat(message).contains("another program", "restart every node with that file");
+            assertThat(message).contains("end that program", "restart every node with that file");
             String free = find("write (\\S+) into \\S*nodes.json as the address of n1", message);
             assertThat(refusal(1, config, allData, "--listen=" + address(1))).contains(free);
 
@@ -104,10 +123,7 @@ class InUseIT {
             start(node("n1"));
             start(node("n2"));
 
-            NodeClient client = NodeClient.ofCommand(null, TIMEOUT);
-            NodeClient.Body value = NodeClient.Body.of("text/plain", "v");
-            await().atMost(TIMEOUT)
-                    .until(() -> client.send("PUT", next, "/kv/k?w=2", value, TIMEOUT).ok());
+            awaitWrite(next);
         }
     }
 
@@ -128,12 +144,65 @@ class InUseIT {
     @Test
     void aDefaultClusterMovesAsAWhole() throws IOException {
         try (ServerSocket _ = take(0)) {
-            String ofNode = refusal(1, "--id=n1", "--port=" + (ports.get(0) - 1), data("n1"));
-            assertThat(ofNode).contains("start every node with --port=");
             String message = refusal(1, "--port=" + ports.get(0), "--nodes=1", allData);
 
             start(find("the cluster with (--port=\\d+)", message), "--nodes=1", allData, NO_CACHE);
         }
+    }
+
+    @Test
+    void theSingleNodesOfADefaultClusterMoveTogether() throws IOException {
+        try (ServerSocket _ = take(0)) {
+            String message = refusal(1, "--id=n1", "--port=" + (ports.get(0) - 1), data("n1"));
+            int first = Integer.parseInt(find("start every node with --port=(\\d+)", message));
+
+            start("--id=n1", "--port=" + first, data("n1"));
+            start("--id=n2", "--port=" + first, data("n2"));
+
+            awaitWrite("127.0.0.1:" + (first + 1));
+        }
+    }
+
+    @Test
+    void theAgentOfANewNodeListensElsewhere() throws IOException {
+        writeFile(address(0), address(1));
+        start(node("n1"));
+        try (ServerSocket _ = take(2)) {
+            String join = "--join=" + address(0);
+            String listen = "--listen=" + address(3);
+            Function<String, String[]> agent =
+                    flag ->
+                            new String[] {
+                                "agent", "--node=n3", join, listen, flag, data("n3"), NO_CACHE
+                            };
+            String message = refusal(1, agent.apply("--agent=" + address(2)));
+
+            start(agent.apply(find("use (--agent=\\S+)\\. ", message)));
+        }
+    }
+
+    @Test
+    void aNodeOutsideTheRingIsAddedWithTheCommandInItsResponse() {
+        writeFile(address(0), address(1));
+        start(node("n1"));
+        start(node("n2"));
+        awaitWrite(address(0));
+        String n3 = ", {\"id\": \"n3\", \"addr\": \"%s\"}]".formatted(address(2));
+        folder.write("nodes.json", folder.read("nodes.json").replace("]", n3));
+        start(node("n3"));
+        String response =
+                await().atMost(TIMEOUT)
+                        .until(() -> write(address(2)).text(), text -> text.contains("nodes add"));
+
+        String command =
+                find("mini-dynamo (nodes add [^\\\\]+)", response)
+                        .replace("THIS_NODE", address(2))
+                        .replace("A_MEMBER", address(0));
+        RunningProgram add = HostedProgram.start(List.of(command.split(" ")), nextLog());
+        programs.add(add);
+
+        assertThat(add.exitStatus()).as("%s", folder.logs()).isZero();
+        awaitWrite(address(2));
     }
 
     @Test
@@ -152,6 +221,9 @@ class InUseIT {
             start(agent);
 
             assertThat(refusal(1, agent)).contains("n1 is already running");
+            // Without a running node in the folder, nothing shows that the port is the agent's.
+            assertThat(refusal(1, "agent", "--node=n1", config, data("elsewhere")))
+                    .containsSubsequence("If that is Mini Dynamo, stop it", "Otherwise", "write");
         }
     }
 
@@ -164,6 +236,15 @@ class InUseIT {
             assertThat(runCommandIn(refusal(1, node("n1"))))
                     .contains("pid=" + ProcessHandle.current().pid() + ",");
         }
+    }
+
+    private static NodeClient.Response write(String node) throws IOException {
+        NodeClient.Body value = NodeClient.Body.of("text/plain", "v");
+        return NodeClient.ofCommand(null, TIMEOUT).send("PUT", node, "/kv/k?w=2", value, TIMEOUT);
+    }
+
+    private static void awaitWrite(String node) {
+        await().atMost(TIMEOUT).until(() -> write(node).ok());
     }
 
     private String address(int index) {
