@@ -87,7 +87,10 @@ class DashboardConfiguration implements WebMvcConfigurer {
         registry.addConverter(String[].class, String.class, values -> values[0]);
     }
 
-    /** The gate has already limited each upload and read it into memory, so it needs no file. */
+    /**
+     * Keeps multipart uploads in memory instead of in temporary files. {@code DashboardRequestGate}
+     * has already limited their size and read them into memory.
+     */
     @Bean
     MultipartConfigElement multipartConfig() {
         return new MultipartConfigElement("", -1, -1, Integer.MAX_VALUE);
@@ -111,7 +114,11 @@ class DashboardConfiguration implements WebMvcConfigurer {
         return proxy;
     }
 
-    /** The supervisor knows at once that a node is paused; the poller needs up to two seconds. */
+    /**
+     * Returns the nodes to which the proxy may forward requests. Paused nodes are left out by
+     * asking the supervisor, which knows at once that a node is paused; the poller needs up to two
+     * seconds.
+     */
     private static List<NodeProcessView> nodesToAsk(
             ClusterPoller poller, ProcessSupervisor supervisor) {
         List<NodeId> paused =

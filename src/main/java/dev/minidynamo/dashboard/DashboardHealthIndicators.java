@@ -55,7 +55,10 @@ class DashboardHealthIndicators {
         return takesWrites(snapshot) && snapshot.availability().readsEveryKey();
     }
 
-    /** Whether the node that gets the requests for {@code /kv} reaches enough others. */
+    /**
+     * Whether the node to which the dashboard forwards requests for {@code /kv} reaches enough
+     * nodes to accept writes.
+     */
     private static boolean takesWrites(ClusterSnapshot snapshot) {
         return snapshot.availability().takesWrites()
                 && snapshot.availability()

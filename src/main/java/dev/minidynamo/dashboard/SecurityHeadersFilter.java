@@ -37,8 +37,8 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                     + " frame-ancestors 'none'; frame-src 'self'";
 
     /**
-     * The page that runs a visitor's rule, and its policy. The page is shown in a frame that has no
-     * origin and can fetch nothing.
+     * The page that runs a conflict rule which a visitor has written in JavaScript. With
+     * {@link #SANDBOX_POLICY}, it is shown in a frame that has no origin and can fetch nothing.
      */
     private static final String SANDBOX = "/js/simulate/sandbox.html";
 
@@ -46,7 +46,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
             "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'"
                     + " blob:; worker-src blob:; frame-ancestors 'self'";
 
-    /** The style sheet of Swagger UI contains its icons. */
+    /** Also allows {@code data:} images, because the style sheet of Swagger UI embeds its icons. */
     private static final String SWAGGER_POLICY = POLICY.replace("img-src", "img-src data:");
 
     private record Problem(String title, int status, String detail) {}

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  *
  * @param row the key that the screen follows; null if there is none yet, or if it shows several
  *     keys or logs
- * @param chosen whether a link or the console has named this key. If not, it is one that changes
+ * @param chosen whether a link or the console has named this key. If not, the screen follows the
+ *     most active key
  * @param sides the nodes in columns: the sides of a split, or else the halves that <i>Split the
  *     network</i> would separate, so that no node moves when the button is pressed
  */
@@ -43,11 +44,11 @@ public record BigScreen(
         List<ConsoleAnswer> answers) {
 
     /**
-     * One node.
+     * The card of one node.
      *
-     * @param copies what it has of each key that the screen shows
+     * @param copies what the node stores for each key that the screen shows
      * @param log null unless the screen shows logs instead of keys
-     * @param loaded what it has loaded at a recent start, or an empty text
+     * @param loaded says what the node has loaded from its disk at a recent start; otherwise empty
      */
     public record NodeCard(
             String node, List<KeyOnCard> copies, @Nullable LogCard log, String loaded) {}
@@ -57,11 +58,15 @@ public record BigScreen(
      *
      * @param label the name of the key; empty if the screen shows only this key
      * @param note the state of its copy or, if the copy is current, the repair that brought it
-     * @param hints its hints. Those with the same values are one tag with several targets
+     * @param hints the hints that the node keeps for this key. Hints with the same values are shown
+     *     as one tag with several targets
      */
     public record KeyOnCard(String label, CopyCell cell, String note, List<HintTag> hints) {}
 
-    /** Without a {@code chosen} key, the screen follows the same key as the ring on Live. */
+    /**
+     * Returns the screen for the {@code chosen} key. If that is null, the screen follows the most
+     * active key, like the ring on the page Live.
+     */
     public static BigScreen of(
             ClusterSnapshot cluster, @Nullable Key chosen, ConsoleHistory history) {
         Key key = chosen == null ? KeyCopiesTable.mostActive(cluster) : chosen;
@@ -210,7 +215,10 @@ public record BigScreen(
         return current && change != null ? KeyCopiesTable.repair(change) : cell.note();
     }
 
-    /** Returns the key for the console's field, which a key of other clients does not fill. */
+    /**
+     * Returns the key to fill into the console's field Key. Returns null if the user has not chosen
+     * the key that the screen follows, or if it belongs to a scenario.
+     */
     public @Nullable EncodedKey consoleKey() {
         return chosen && row != null && !ScenarioKeyNames.contains(row.key().key())
                 ? row.key()

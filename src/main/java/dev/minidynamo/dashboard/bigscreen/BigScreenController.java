@@ -64,13 +64,15 @@ public class BigScreenController {
 
     record Nodes(BigScreen screen, List<List<ScreenNode>> sides, String from, boolean readOnly) {}
 
-    /** {@code panel} is null unless the screen shows a run. */
+    /**
+     * The model of the scenario's current step; {@code panel} is null unless a scenario is shown.
+     */
     record Stage(@Nullable ScenarioPanel panel, String from) {}
 
     record Exchanges(List<ScenarioExchange> exchanges) {}
 
     /**
-     * What the address asks for.
+     * The query parameters that select what the big screen shows.
      *
      * @param show with "ring", a large ring takes the place of the cards
      * @param scenario the scenario whose result stays on the screen; a running one is always shown
@@ -80,12 +82,18 @@ public class BigScreenController {
             return "ring".equals(show);
         }
 
-        /** Returns the address to which a control leads back without JavaScript. */
+        /**
+         * Returns the address to which the browser returns after a button's form was sent without
+         * JavaScript.
+         */
         String address() {
             return showsRing() ? PAGE + "?show=ring" : PAGE;
         }
 
-        /** Returns the address of the other layout, with the key of this address if it has one. */
+        /**
+         * Returns the address that switches between the cards and the large ring, and keeps the key
+         * if there is one.
+         */
         String addressOfOther(EncodedKey key) {
             StringJoiner query = new StringJoiner("&", PAGE + "?", "").setEmptyValue(PAGE);
             if (!showsRing()) {
@@ -136,7 +144,7 @@ public class BigScreenController {
         return renderWithKey(ConsoleFields.afterRequest(target, condition), layout, model);
     }
 
-    /** Waits until the nodes have reported the key of the page. */
+    /** Renders the page. First polls the nodes if they have not reported the page's key yet. */
     private String renderWithKey(ConsoleFields fields, Layout layout, Model model) {
         Key key = follow(fields.target(), scenarios.panel(layout.scenario()));
         if (key != null && !poller.snapshot().copies().covers(key)) {
@@ -240,7 +248,10 @@ public class BigScreenController {
                         PAGE, "actions", new Actions(health, moment.traffic(), from, readOnly)));
     }
 
-    /** Beside a scenario, the screen follows only the keys of that scenario. */
+    /**
+     * Returns the key that the screen follows, and makes the nodes report it. While a scenario is
+     * shown, only the keys of that scenario are followed.
+     */
     private @Nullable Key follow(ConsoleTarget target, @Nullable ScenarioPanel panel) {
         ScenarioStory story = panel == null ? null : panel.story();
         if (story == null) {
@@ -250,7 +261,10 @@ public class BigScreenController {
         return story.followedKey();
     }
 
-    /** Returns the key of the link or else of the last request, and makes the nodes report it. */
+    /**
+     * Returns the key in the page's address or, if there is none, the key of the console's last
+     * request. Includes this key in the next polls of the nodes.
+     */
     private @Nullable Key follow(ConsoleTarget target) {
         EncodedKey linkedKey = target.encodedKey();
         Key key = linkedKey.text().isEmpty() ? history.lastKey().orElse(null) : linkedKey.key();
@@ -261,8 +275,8 @@ public class BigScreenController {
     }
 
     /**
-     * Sends a request to a node, and redirects to the page, which lists the answer. If there is a
-     * question about the request, returns the page with it instead.
+     * Sends a request to a node, and redirects to the page, which lists the answer. If the user
+     * must confirm the request first, returns the page with a {@link ConsoleQuestion} instead.
      */
     @PostMapping("/" + PAGE)
     ModelAndView send(

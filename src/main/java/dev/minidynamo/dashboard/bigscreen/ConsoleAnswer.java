@@ -26,13 +26,13 @@ import java.util.Locale;
  * A request of the console and its answer, as the big screen lists them.
  *
  * @param verb the name of the request, such as "Get" or "Strict put"
- * @param written the value of a put that is no merge; otherwise null
+ * @param written the value of a put; null for other requests, and for a put that merges siblings
  * @param quorum such as "W=1"; empty if it is the default
  * @param found the values that a read has returned
  * @param why one sentence that explains the outcome
  * @param versionMillis the time in the version that was written or read; 0 if there is none
  * @param context the context of a read of a key that keeps siblings; otherwise empty
- * @param merged the value that is proposed to replace those of a read, if it has returned several
+ * @param merged the proposed merge of the siblings, if a read has returned several
  */
 public record ConsoleAnswer(
         Key key,
@@ -50,13 +50,21 @@ public record ConsoleAnswer(
         @Nullable String merged,
         KeptMetadata kept) {
 
-    /** A longer proposal is edited in the console of the whole page. */
+    /**
+     * The maximum length of a proposed merge. A longer one must be edited in the console of the
+     * page Live.
+     */
     static final int MAX_MERGED_LENGTH = 1_000;
 
-    /** The limit of a name or a sentence, which can repeat whatever a user has sent. */
+    /**
+     * The maximum length of a name or a sentence. It is limited because these texts can contain
+     * user input of any length.
+     */
     static final int MAX_TEXT_LENGTH = 200;
 
-    /** Describes an answer, which follows the {@code earlier} ones about the same key. */
+    /**
+     * Describes the answer to a request. {@code earlier} has the previous answers for the same key.
+     */
     static ConsoleAnswer of(
             ConsoleForm form,
             ConsoleResult result,
@@ -85,7 +93,10 @@ public record ConsoleAnswer(
                 result.kept(form));
     }
 
-    /** A conditional write has seen the value that it replaces, so that value is not lost. */
+    /**
+     * Returns the successful puts whose values may have been overwritten unseen. Puts before a
+     * successful conditional write are left out, because that write had seen the value it replaced.
+     */
     private static List<EarlierPut> putsAmong(List<ConsoleAnswer> answers) {
         List<EarlierPut> puts = new ArrayList<>();
         for (ConsoleAnswer answer : answers) {

@@ -8,13 +8,16 @@ import java.util.List;
 /**
  * A node's card on the big screen, with its condition and its buttons.
  *
- * @param number the digit that goes to it
- * @param usual whether its condition needs no word
+ * @param number the digit key that selects this card
+ * @param usual whether the node is up, or is only cut off by a split that the screen already shows,
+ *     so that the card need not name its condition
  */
 public record ScreenNode(
         BigScreen.NodeCard card, NodeHead head, int number, boolean usual, List<Button> buttons) {
 
-    /** {@code action} is the end of its address; {@code style} is its class. */
+    /**
+     * A button; {@code action} is the last segment of its URL, and {@code style} is its CSS class.
+     */
     public record Button(
             String action, String label, String style, boolean enabled, boolean stopsWrites) {}
 

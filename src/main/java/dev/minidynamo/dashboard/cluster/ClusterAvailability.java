@@ -54,7 +54,7 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
         return writers().filter(node -> !node.report().store().refusesNewKeys());
     }
 
-    /** Whether requests that name no mode are strict, and fail for some keys. */
+    /** Whether the cluster's default mode is strict, and strict requests fail for some keys. */
     public boolean refusesDefaultRequests() {
         return snapshot.mode().equals("strict") && spareForStrictRequests() < 0;
     }
@@ -126,7 +126,8 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Counts the fallbacks that refuse the hint of a write. Each is asked once, as in a request.
+     * Counts the fallbacks that would refuse the hint of a write to a key with this preference
+     * list. As in a real request, each fallback is asked at most once.
      */
     private int refusingFallbacks(PreferenceList list, List<NodeId> reached) {
         Deque<NodeId> missing = new ArrayDeque<>(list.owners());
@@ -149,8 +150,8 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Whether every key, also a new one, can be read and written through a node by requests that
-     * name no mode.
+     * Whether every key, including new keys, can be read and written through {@code node} in the
+     * cluster's default mode.
      */
     public boolean servesEveryKey(NodeSnapshot node) {
         Set<Holders> holders = holders();
@@ -207,7 +208,10 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
         return coordinators().anyMatch(node -> spareForReads(node, holders) >= 0);
     }
 
-    /** The owners of some keys that have their data, and those that lack it. */
+    /**
+     * The owners of a partition, divided into those that have its data and those still waiting for
+     * it.
+     */
     private record Holders(List<NodeId> withData, List<NodeId> pending) {}
 
     /**
@@ -222,7 +226,8 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
 
     /**
      * Returns {@link #owners} and, for each partition whose data is still moving, the set of those
-     * owners that already have the data. If no owner has it, a read makes them copy it at once.
+     * owners that already have the data. A partition whose data no owner has yet is left out,
+     * because a read makes its owners fetch the data at once.
      */
     private Set<Holders> holders() {
         Map<NodeId, BitSet> pending = new HashMap<>();
@@ -299,7 +304,10 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
         return spareThroughAnyNode(node -> spareForStrictRequests(node, holders));
     }
 
-    /** A strict write counts only replicas that can also say what they held before (P5). */
+    /**
+     * Returns how many nodes can fail while strict requests through {@code node} succeed. A strict
+     * write first reads the key, so it counts only replicas that also answer reads (promise P5).
+     */
     private int spareForStrictRequests(NodeSnapshot node, Set<Holders> holders) {
         Stream<NodeSnapshot> writers =
                 writersOfNewKeys().filter(other -> other.report().answersReads(false));
@@ -309,8 +317,8 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Like {@link #spare()}, for lists. They need R owners of each key that have all their data, or
-     * else all members (P15).
+     * Like {@link #spare()}, for requests that list keys. For each key, a list needs R owners that
+     * have all their data; otherwise it needs all members (promise P15).
      */
     public int spareForLists() {
         return spareForLists(
@@ -335,14 +343,15 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
         });
     }
 
-    /** {@code holders} has the sets of nodes that store the keys. */
+    /** Like {@link #spare()}, assuming that the keys are stored on the given sets of nodes. */
     private int spare(Set<Holders> holders) {
         return spareThroughAnyNode(node -> spare(node, holders));
     }
 
     /**
      * Returns how many nodes can fail, whichever they are, while some node still serves all keys.
-     * {@code spare} says how many of the nodes that a node reaches can fail while it does so.
+     * For one coordinator, the function {@code spare} returns how many of the nodes it reaches can
+     * fail while it still serves all keys.
      *
      * <p>If any k nodes fail, at least one of the k + 1 nodes with the highest {@code spare(node)}
      * is left. This node has lost at most k of the nodes that it reached, so it still serves all

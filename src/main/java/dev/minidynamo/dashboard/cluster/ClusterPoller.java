@@ -52,7 +52,10 @@ public final class ClusterPoller {
     /** The first report of a node takes seconds on a busy machine, because it loads classes. */
     private static final Duration FIRST_REPORT_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Keeps a node that refuses connections from being asked without a break. */
+    /**
+     * The pause between two attempts, so that a node that refuses connections is not polled in a
+     * busy loop.
+     */
     private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
     private final Ring ring;
@@ -126,8 +129,8 @@ public final class ClusterPoller {
     }
 
     /**
-     * Polls all nodes, and waits for their answers. The names of this class and this method are
-     * released, because they are labels of the metrics of scheduled tasks.
+     * Polls all nodes, and waits for their answers. Do not rename this class or this method: their
+     * names are labels in the released metrics of scheduled tasks.
      */
     @Scheduled(fixedDelay = POLL_INTERVAL_MILLIS)
     public synchronized void look() {

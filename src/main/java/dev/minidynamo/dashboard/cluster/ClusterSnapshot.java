@@ -81,7 +81,9 @@ public record ClusterSnapshot(
         return nodes.stream().filter(NodeSnapshot::healthy);
     }
 
-    /** Returns the mode of requests that name none: strict if any node has reported it. */
+    /**
+     * Returns the default mode of requests: strict if any node has reported that, or else sloppy.
+     */
     public String mode() {
         boolean strict = nodes.stream().anyMatch(node -> "strict".equals(node.report().mode()));
         return strict ? "strict" : "sloppy";
@@ -137,7 +139,9 @@ public record ClusterSnapshot(
         return lagEstimator().isCatchingUp(node.reported());
     }
 
-    /** Whether a node has started, and has not been added to the ring. That can last. */
+    /**
+     * Whether a node is running but has not been added to the ring. It may stay so for a long time.
+     */
     public boolean isOutsideRing(NodeSnapshot node) {
         return node.condition() == NodeCondition.STARTING
                 && node.view().state() == ProcessState.UP

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The events of the cluster, in one chronological list: the changes between snapshots ({@link
- * NodeHistory}), the work and the problems that nodes report, and what users have ordered.
+ * The events of the cluster, in one chronological list: the changes between snapshots
+ * ({@link NodeHistory}), the work and the problems that nodes report, and the actions of users.
  */
 @Component
 public final class EventTimeline {
@@ -32,7 +32,7 @@ public final class EventTimeline {
     /** Bounds the memory of the dashboard and the size of the page. */
     static final int MAX_EVENTS = 400;
 
-    /** Combines the reports of one burst of work, but not those of a later one. */
+    /** Similar events of a node within this time are combined into one line of the timeline. */
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
     /** The time within which all nodes notice the end of a split. */
@@ -40,7 +40,8 @@ public final class EventTimeline {
 
     /**
      * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
-     * it keeps its id, and its number or else {@code times} increases.
+     * it keeps its id, and the count in its text increases; if the text has no count, {@code times}
+     * increases.
      *
      * @param node a name, "all", or several names such as "n1 and n2"; see {@link SplitEvents}
      */
@@ -53,7 +54,10 @@ public final class EventTimeline {
             String text,
             int times) {}
 
-    /** The last event that a node has reported, and the sum of the counts in it. */
+    /**
+     * The last event that a node has reported, and the sum of the counts of the reports combined in
+     * it.
+     */
     private record Reported(Event event, long sum) {}
 
     private final List<Event> events = new ArrayList<>();
@@ -63,7 +67,7 @@ public final class EventTimeline {
     private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
     private @Nullable ClusterSnapshot previous;
 
-    /** Is present from the start of a split until the running nodes have caught up after it. */
+    /** Non-null from the start of a split until the running nodes have caught up after it. */
     private @Nullable SplitEvents splitEvents;
 
     private long lastSplitMillis;
@@ -102,7 +106,8 @@ public final class EventTimeline {
     }
 
     /**
-     * Adds an event about an action of a user, or counts it if the newest event is the same.
+     * Adds an event about an action of a user, or increments {@code times} of the newest event if
+     * that is the same.
      *
      * @param orderedMillis the time before the action began, so that the event precedes its effects
      */
@@ -212,8 +217,9 @@ public final class EventTimeline {
     }
 
     /**
-     * Lists an event at the time of the snapshot, and returns a way to correct its text, unless
-     * other nodes share the line.
+     * Adds an event with the time of the current snapshot. Returns a callback that replaces the
+     * event's text later; the callback does nothing if the event has been merged with those of
+     * other nodes.
      */
     private Consumer<String> list(String node, String category, String kind, String text) {
         long id = nextId++;

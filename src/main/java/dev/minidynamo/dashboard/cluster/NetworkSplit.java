@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
  * A division of the nodes into sides that cannot reach each other.
  *
  * @param sides at least two; a node that does not run may be on none of them
- * @param cut whether cut links divide the nodes. If not, the nodes only believe that they do
+ * @param cut whether cut links divide the nodes. If false, no injected cut explains the split, but
+ *     the nodes of each side consider the other sides down
  */
 public record NetworkSplit(List<List<String>> sides, boolean cut) {
 

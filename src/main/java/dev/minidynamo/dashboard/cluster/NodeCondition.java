@@ -33,8 +33,8 @@ public enum NodeCondition {
     }
 
     /**
-     * Whether {@code test} holds for the reports of more than half of all nodes. The judged node is
-     * one of these nodes, and the test does not hold for it.
+     * Whether {@code test} holds for the reports of more than half of all nodes. The node being
+     * judged counts toward the total, although {@code others} does not contain its report.
      */
     private static boolean majorityReports(
             Collection<NodeReport> others, Predicate<NodeReport> test) {

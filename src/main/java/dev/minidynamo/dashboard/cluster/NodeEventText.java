@@ -6,10 +6,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Words the events that nodes report as phrases that follow the node's name. */
+/** Converts the events that nodes report to phrases that follow the node's name. */
 final class NodeEventText {
 
-    /** The kinds about states. {@link NodeHistory} takes these facts from the snapshots. */
+    /**
+     * The kinds of events that only report a change of state. The timeline skips them, because
+     * {@link NodeHistory} derives the same facts from the snapshots.
+     */
     private static final Set<String> STATE_KINDS =
             Set.of(
                     "blank",
@@ -20,7 +23,9 @@ final class NodeEventText {
                     "hint_stored",
                     "hint_delivered");
 
-    /** Nodes of all releases send their numbers only in the text. */
+    /**
+     * Finds a count such as "3 hints" in the text of an event. Events have no field for the count.
+     */
     private static final Pattern COUNT =
             Pattern.compile("\\b(\\d{1,15}) (hint|key|value|byte|stale replica|segment)s?\\b");
 
@@ -40,7 +45,10 @@ final class NodeEventText {
         };
     }
 
-    /** Returns the number that repeated events add up; 0 for an event without one. */
+    /**
+     * Returns the count in an event, which is summed when events are combined; 0 if the event has
+     * no such count.
+     */
     static long count(NodeEvent event) {
         Matcher count = COUNT.matcher(event.text());
         boolean adds = Set.of("repaired", "pulled", "compacted").contains(event.kind());

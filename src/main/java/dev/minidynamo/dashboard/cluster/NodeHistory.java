@@ -16,19 +16,25 @@ import java.util.function.Consumer;
  */
 final class NodeHistory {
 
-    /** A first start that takes longer has a problem, and gets events. */
+    /**
+     * If the first start of a node takes longer than this, it is treated as an outage and gets its
+     * own events.
+     */
     static final long MAX_START_MILLIS = 60_000;
 
-    /** The time within which peers notice a return, and counters show all of a catch-up. */
+    /**
+     * The time within which peers notice that a node is back, and its counters include everything
+     * that it has received while catching up.
+     */
     private static final long SETTLE_MILLIS = 4_000;
 
-    /** Lists an event of the node, and returns a way to correct its text. */
+    /** Adds an event of the node to the timeline, and returns a callback that replaces its text. */
     interface Output {
         Consumer<String> add(String category, String kind, String text);
     }
 
     private enum Phase {
-        /** The node starts with the cluster, which has one event for all nodes. */
+        /** The node is starting together with the cluster, for which one event covers all nodes. */
         FIRST_START,
         JOINING,
         AWAY,
@@ -36,7 +42,7 @@ final class NodeHistory {
         UP
     }
 
-    /** An outage that has just ended, and its last event. */
+    /** An outage that has just ended, and the callback that replaces the text of its last event. */
     private record Ended(NodeOutage outage, long atMillis, Consumer<String> event) {}
 
     private final Output output;
@@ -63,7 +69,10 @@ final class NodeHistory {
         processEnd = event;
     }
 
-    /** Whether the event at the end of an outage covers what the node gets now. */
+    /**
+     * Whether an outage is in progress or has just ended. The event at its end then summarizes the
+     * data that the node receives, so the timeline does not list this data separately.
+     */
     boolean isRecovering() {
         return outage != null || ended != null;
     }
@@ -100,7 +109,10 @@ final class NodeHistory {
         listUnreachablePeers(cluster, node);
     }
 
-    /** Lists once what a process has loaded, unless it had run for long when it was first seen. */
+    /**
+     * Lists what a process has loaded from its disk, once for each process. Skips a process that
+     * had already been running for long when the dashboard first saw it.
+     */
     private void listStart(ClusterSnapshot cluster, NodeSnapshot node) {
         NodeStart start = NodeStart.of(cluster, node).orElse(null);
         if (start != null
@@ -111,7 +123,10 @@ final class NodeHistory {
         }
     }
 
-    /** A node may have reported a moment before its last hints arrived. */
+    /**
+     * Updates the numbers in the events of an outage that has just ended, because the node may have
+     * sent its report a moment before its last hints arrived.
+     */
     private void correctFigures(Ended last, ClusterSnapshot cluster, NodeSnapshot node) {
         last.event.accept(last.outage.describeCatchUp(cluster, node, last.atMillis));
         if (hintsEvent != null) {
@@ -212,7 +227,9 @@ final class NodeHistory {
             return;
         }
         if (cluster.copies().rowsLackedBy(node.view().id()) > 0) {
-            current.markOldCopies(); // no hint is left for them, so the outage ends with a repair
+            // The node still has old copies and no hints wait for it, so only a repair can end the
+            // outage.
+            current.markOldCopies();
             return;
         }
         if (wasCatchingUp || current.hasLackedData()) {

@@ -38,7 +38,7 @@ final class NodeOutage {
                 : copies.hintsReceived();
     }
 
-    /** Takes the figures of the next snapshot. */
+    /** Updates the figures from the next snapshot. */
     void observe(ClusterSnapshot cluster, NodeSnapshot node) {
         countHints(cluster, node);
         boolean receives =
@@ -50,7 +50,10 @@ final class NodeOutage {
         }
     }
 
-    /** Also counts the hints that came and went between two snapshots. */
+    /**
+     * Updates the number of hints for the node, including hints that were stored and delivered
+     * between two snapshots.
+     */
     void countHints(ClusterSnapshot cluster, NodeSnapshot node) {
         keepers.addAll(cluster.keepersFor(node.id()));
         mostHints =
@@ -93,8 +96,9 @@ final class NodeOutage {
     }
 
     /**
-     * Says what the node has got. Anti-entropy has no figure, because its counter leaves out the
-     * keys that peers send, and has those twice that come from two peers.
+     * Describes what the node has received while catching up. The text gives no number for
+     * anti-entropy, because its counter misses the keys that peers push, and counts a key twice if
+     * it is pulled from two peers.
      */
     String describeCatchUp(ClusterSnapshot cluster, NodeSnapshot node, long endMillis) {
         String took = "has caught up in " + duration(endMillis - backMillis);
@@ -114,7 +118,7 @@ final class NodeOutage {
         return took + (got.isEmpty() ? "" : ": it got " + DisplayFormat.list(got));
     }
 
-    /** Snapshots are a second apart, so nothing is known to be quicker. */
+    /** Formats a duration as at least one second, because snapshots are a second apart. */
     private static String duration(long millis) {
         long seconds = Math.max(1, Math.round(millis / 1000.0));
         return seconds < 300 ? seconds + " s" : DisplayFormat.duration(millis);

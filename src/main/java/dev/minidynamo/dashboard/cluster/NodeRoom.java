@@ -31,7 +31,7 @@ public record NodeRoom(
         return disk == null ? DisplayFormat.NONE : share(disk.freeBytes(), disk.totalBytes());
     }
 
-    /** A line may break only before "of". */
+    /** Formats a text such as "3.0 MiB of 8.0 MiB", in which a line can break only before "of". */
     private static String share(long part, long all) {
         return DisplayFormat.bytes(part).replace(' ', '\u00a0')
                 + " "

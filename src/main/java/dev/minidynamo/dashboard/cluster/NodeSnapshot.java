@@ -14,8 +14,8 @@ import java.util.List;
  * The state of one node at one moment.
  *
  * @param sinceMillis the time since which it is in this condition
- * @param caughtUpMillis when its process had received what it had missed before its start; while it
- *     is still receiving that, the time of the snapshot
+ * @param caughtUpMillis the time at which the node finished catching up after its start; while it
+ *     is still catching up, the time of this snapshot
  */
 public record NodeSnapshot(
         NodeProcessView view,
@@ -24,7 +24,7 @@ public record NodeSnapshot(
         LastReport lastReport,
         long caughtUpMillis) {
 
-    /** The time for which pages say how a restarted node has recovered. */
+    /** How long the pages keep showing how a restarted node has recovered. */
     private static final long JUST_RECOVERED_MILLIS = 30_000;
 
     /** Creates the snapshot of a node that had nothing to catch up on after its start. */

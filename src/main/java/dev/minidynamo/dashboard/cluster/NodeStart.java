@@ -14,8 +14,8 @@ import java.util.Optional;
 public record NodeStart(boolean fromSnapshot, long records, long tookMillis) {
 
     /**
-     * Returns nothing if the node found no data, or if its running process has not reported its
-     * copies.
+     * Returns what a node has loaded. The result is empty if the node found no data, or if its
+     * current process has not reported its copies yet.
      */
     public static Optional<NodeStart> of(ClusterSnapshot cluster, NodeSnapshot node) {
         return Optional.ofNullable(cluster.copies().of(node.view().id()).report())

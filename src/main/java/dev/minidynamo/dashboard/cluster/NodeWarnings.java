@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What needs the attention of an operator on nodes that run. */
+/** The problems of running nodes that need the attention of an operator. */
 public record NodeWarnings(ClusterSnapshot snapshot) {
 
     private static final Set<String> UNSEEN_PROBLEMS =

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 public final class SnapshotAssembler {
 
     /**
-     * The time for which the last report of a running process counts as its answer. On a busy
-     * machine, a node can miss a round although it serves its peers.
+     * A running node that misses a poll still counts as answering if its last report is younger
+     * than this. On a busy machine, a node can miss a poll although it serves its peers.
      */
     static final long MAX_LATE_MILLIS = 5_000;
 
@@ -110,7 +110,8 @@ public final class SnapshotAssembler {
         NodeSnapshot old = previous.get(node);
         LastReport last = lastReport(node);
         if (old == null || old.lastReport().atMillis() == 0) {
-            return last.atMillis() - last.uptimeMillis(); // it may have run for long
+            // The node may have started long before this first report, so use its start time.
+            return last.atMillis() - last.uptimeMillis();
         }
         boolean restarted = old.report().startedMillis() != last.report().startedMillis();
         return restarted || recovering.contains(node.value()) ? now : old.caughtUpMillis();
@@ -152,9 +153,12 @@ public final class SnapshotAssembler {
         return links;
     }
 
-    /** Returns why a node cannot serve; null for a member whose process runs. */
+    /**
+     * Returns the condition of a node that cannot serve requests; null for a member whose process
+     * runs.
+     */
     private @Nullable NodeCondition absence(NodeProcessView view, Ring ring) {
-        // The process of a new node is stopped until it has been launched.
+        // A new node has the state STOPPED until its process has been launched.
         boolean launching = view.state() == ProcessState.STOPPED && view.exitStatus() == null;
         if (!ring.members().contains(view.id()) && (view.state().running() || launching)) {
             return NodeCondition.STARTING;
@@ -181,7 +185,9 @@ public final class SnapshotAssembler {
                                 links.stream().noneMatch(link -> link.cuts(id, peer.value())))
                         .toList();
         if (!peers.isEmpty() && linked.isEmpty()) {
-            return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
+            // The dashboard knows this from the cut links, before the other nodes suspect this
+            // node.
+            return NodeCondition.CUT_OFF;
         }
         NodeCondition condition = NodeCondition.of(id, own.report(), reportsOf(peers));
         boolean noticed = reportsOf(linked).stream().noneMatch(peer -> peer.suspects(id));
@@ -196,7 +202,10 @@ public final class SnapshotAssembler {
                 .toList();
     }
 
-    /** Returns the condition that a node keeps if its process has only just begun to run. */
+    /**
+     * Returns STARTING or PAUSED for a short time after a process has started or resumed, while it
+     * may not answer yet or its peers may still suspect it. Otherwise the result is empty.
+     */
     private Optional<NodeCondition> whileReturning(NodeId node, long now) {
         NodeSnapshot old = previous.get(node);
         if (old == null || !old.condition().stopped()) {

@@ -46,7 +46,10 @@ final class SplitEvents {
             return this == LINK_LOST || this == LINK_BACK;
         }
 
-        /** Whether the text is true only from the event of the last node on. */
+        /**
+         * Whether the effect ends an outage. Its shared line gets the time of the last node's
+         * event, because the text is true for all of its nodes only from then on.
+         */
         boolean isEnd() {
             return this == BACK || this == CAUGHT_UP;
         }

@@ -11,8 +11,8 @@ import java.util.Objects;
 /**
  * The nodes and modes that a console offers.
  *
- * @param node the chosen one; empty if the page's script keeps the choice
- * @param usualMode that of requests which name none
+ * @param node the selected node; empty if the page's script keeps the choice
+ * @param usualMode the cluster's default mode
  */
 public record ConsoleChoices(List<String> nodes, String node, String mode, String usualMode) {
 

@@ -23,7 +23,7 @@ public record ConsoleFields(
         Confirmation confirmation) {
 
     /**
-     * What the user has entered besides the target.
+     * What the user has entered besides the key, the node and the mode.
      *
      * @param valueRequired whether a put of an empty value is refused. The pages ask for this,
      *     because their field Value is also empty after a Get
@@ -42,7 +42,7 @@ public record ConsoleFields(
     }
 
     /**
-     * What a write keeps of an earlier read.
+     * The context, content type and expiry that a write takes over from an earlier read.
      *
      * @param contextOf the encoded key that was read
      */
@@ -79,7 +79,7 @@ public record ConsoleFields(
     }
 
     /**
-     * What decides on a {@link ConsoleQuestion}.
+     * The fields that determine whether the user is asked a {@link ConsoleQuestion}.
      *
      * @param filledKey the encoded key that the page has entered into the field Key
      * @param confirm present if the user has confirmed the question
@@ -89,7 +89,7 @@ public record ConsoleFields(
         static final Confirmation NONE = new Confirmation(null, null);
     }
 
-    /** Returns a console into which a link has entered a key and a value. */
+    /** Returns the fields of a console that was opened by a link with a key and a value. */
     public static ConsoleFields ofLink(ConsoleTarget target, @Nullable String value) {
         return new ConsoleFields(
                 target.onlyKey(),
@@ -99,13 +99,19 @@ public record ConsoleFields(
                 Confirmation.NONE);
     }
 
-    /** Returns a console that has been loaded again after a request, and remembers its choices. */
+    /**
+     * Returns the fields of a console that is reloaded after a request. It keeps its target and its
+     * condition.
+     */
     public static ConsoleFields afterRequest(ConsoleTarget target, Condition condition) {
         return new ConsoleFields(
                 target, Entry.ofValue(null), Kept.NOTHING, condition, Confirmation.NONE);
     }
 
-    /** Whether the key is still the one that the page has entered. */
+    /**
+     * Whether the field Key still has the key that the page has filled in, so the user has not
+     * typed it.
+     */
     public boolean hasFilledKey() {
         return target.encodedKey().encoded().equals(confirmation.filledKey);
     }

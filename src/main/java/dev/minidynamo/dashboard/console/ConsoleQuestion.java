@@ -34,7 +34,10 @@ public record ConsoleQuestion(EncodedKey key, boolean deletes) {
         }
     }
 
-    /** A put without a context only adds a value to a cart. */
+    /**
+     * Whether a put may replace a value of this key. In a cart, a put without a context only adds a
+     * sibling.
+     */
     private static boolean mayReplace(Key key, ClusterSnapshot cluster) {
         return !cluster.ring().keepsSiblings(key)
                 && cluster.copies().compare(key, cluster.ring()).mayHaveValue();

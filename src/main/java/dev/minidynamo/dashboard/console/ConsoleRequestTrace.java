@@ -85,7 +85,8 @@ final class ConsoleRequestTrace {
             String separator = row.answer().equals("unreachable") ? " is unreachable " : " ";
             add("skip", coordinator, node, node + separator + row.meaning());
         } else if (answer != Kind.HINTED || row.replica().elapsedMicros() > 0) {
-            // If a hint was stored for a silent node, the node may not have been asked at all.
+            // A node for which a hint was stored may not have been asked at all. Its request is
+            // shown only if a time was measured for it.
             String target = node.equals(coordinator) ? "its own store" : node;
             add("ask", coordinator, node, coordinator + " sends the request to " + target);
         }

@@ -35,7 +35,9 @@ public record ConsoleResult(
         String curl,
         List<ConsoleRequestTrace.Step> trace) {
 
-    /** Text without the structure of JSON, in which a comma therefore separates items. */
+    /**
+     * Matches one line without JSON's quotes and brackets, which can be split into items at commas.
+     */
     private static final Pattern PLAIN_LIST = Pattern.compile("[^\"{}\\[\\]\\n]*");
 
     /** The answer of one replica, as a word and as a phrase. */
@@ -75,7 +77,10 @@ public record ConsoleResult(
         return String.join(", ", merged);
     }
 
-    /** Returns what the next Put of the key can keep: what a read has found, or a put has kept. */
+    /**
+     * Returns the content type and expiry that the next Put of the key can keep. They come from the
+     * value that this read has found, or else from the form. A deleted or missing key has none.
+     */
     public KeptMetadata kept(ConsoleForm form) {
         if (form.reads() && response != null && response.outcome() == RequestOutcome.FOUND) {
             return KeptMetadata.of(response, form.format());

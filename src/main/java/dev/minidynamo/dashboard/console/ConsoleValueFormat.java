@@ -80,7 +80,7 @@ public enum ConsoleValueFormat {
         }
     }
 
-    /** Whether a value is shown in hex although this is not the format, because it is not text. */
+    /** Whether a value must be shown in hex instead of in this format, because it is not text. */
     public boolean fallsBackToHex(byte[] bytes, @Nullable String type) {
         return this != HEX && ValueTextDecoder.decode(bytes, type) == null;
     }

@@ -7,8 +7,8 @@ import dev.minidynamo.store.model.Cell;
 import java.util.Objects;
 
 /**
- * What a Put in a console keeps of the value that a Get has found. The page shows each part as a
- * checkbox.
+ * The content type and expiry that a Put in a console takes over from the value that a Get has
+ * found. The page shows each part as a checkbox.
  *
  * @param type the content type; empty for that of the console's format
  * @param expiresAtMillis the time of expiry; 0 for none
@@ -21,7 +21,9 @@ public record KeptMetadata(String type, long expiresAtMillis) {
     static KeptMetadata of(ExplainResponse read, ConsoleValueFormat format) {
         String type = Objects.requireNonNullElse(read.contentType(), "");
         if (type.equals(TrafficKeys.CONTENT_TYPE)) {
-            return NONE; // the traffic would take the user's value for its own, and overwrite it
+            // With this type, the traffic generator would treat the user's value as its own and
+            // overwrite it.
+            return NONE;
         }
         byte[] value = read.valueBase64();
         boolean fits = value == null || !format.fallsBackToHex(value, type);

@@ -8,7 +8,8 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
  * The last Get of one console. The page keeps it in its form, so each browser tab is a client of
  * its own.
  *
- * @param key the encoded key that was read; empty if the console has no condition to offer
+ * @param key the encoded key that was read; empty if there is no read on which a conditional write
+ *     could be based
  * @param ifUnchanged whether the user has ticked "only if unchanged since my Get"
  */
 public record LastGet(String key, SeenVersion seen, boolean ifUnchanged) {

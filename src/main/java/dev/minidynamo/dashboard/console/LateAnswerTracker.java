@@ -17,15 +17,19 @@ import java.util.UUID;
 
 /**
  * Follows the replicas that had not answered yet when a request of the console ended. The
- * coordinator does not report later answers, so they are inferred from the samples of the nodes.
+ * coordinator does not report later answers, so they are inferred from the copies that the nodes
+ * report in later snapshots.
  */
 @Component
 public final class LateAnswerTracker {
 
-    /** One for each page that can be open. */
+    /** The number of requests that are tracked: one for each page that can be open. */
     static final int MAX_REQUESTS = 100;
 
-    /** Long after every timeout of a node, a current copy says nothing about the request. */
+    /**
+     * A report that is later than this is ignored. All timeouts have long passed by then, so a
+     * current copy no longer shows that the node has answered the request.
+     */
     static final long MAX_DELAY_MILLIS = 30_000;
 
     private record Request(
@@ -48,7 +52,10 @@ public final class LateAnswerTracker {
                                     showsRequest(sample.copies().of(holding.node()), holding));
         }
 
-        /** A node that got the write by a hint or a repair has not answered the request. */
+        /**
+         * Whether a node's report shows that the request has reached the node. A write that arrived
+         * as a hint or by a repair does not count.
+         */
         private boolean showsRequest(LatestNodeCopiesReport report, Holding holding) {
             long delay = report.atMillis() - endedMillis;
             Change change = holding.change();
@@ -62,7 +69,10 @@ public final class LateAnswerTracker {
 
     private final SequencedMap<String, Request> requests = new LinkedHashMap<>();
 
-    /** Returns the answers of a request that has just ended, and follows them if one is pending. */
+    /**
+     * Returns the replicas' answers to a request that has just ended. Tracks the request if an
+     * answer is still pending.
+     */
     public synchronized ReplicaAnswers add(ConsoleForm form, ConsoleResult result, long nowMillis) {
         ReplicaAnswers complete = ReplicaAnswers.of("", result);
         if (!complete.hasPending()) {
@@ -78,7 +88,10 @@ public final class LateAnswerTracker {
         return answers;
     }
 
-    /** Returns the answers that are known after a sample; null if the id is unknown. */
+    /**
+     * Returns the answers to a tracked request, updated from a new snapshot; null if the id is
+     * unknown.
+     */
     public synchronized @Nullable ReplicaAnswers after(ClusterSnapshot sample, String id) {
         Request request = requests.computeIfPresent(id, (_, known) -> known.after(sample));
         return request == null ? null : request.answers;

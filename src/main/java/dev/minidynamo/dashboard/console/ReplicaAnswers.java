@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * The answers of the replicas to one request of the console.
  *
- * @param id names them in {@link LateAnswerTracker}; empty if no answer can follow
+ * @param id identifies the request in {@link LateAnswerTracker}; empty if no answer is pending
  * @param version the version that the request has written or found
  */
 public record ReplicaAnswers(String id, Map<String, List<Row>> rounds, @Nullable String version) {

@@ -131,7 +131,10 @@ public final class ResponseExplainer {
         };
     }
 
-    /** The other write need not be later than the read, because a sloppy read can be old. */
+    /**
+     * Describes how the key differed from what the user had read. The text does not claim that the
+     * other write came after the read, because a sloppy read can return an old value.
+     */
     private static String changeSince(SeenVersion seen, ExplainResponse response) {
         if (response.version() == null) {
             return "the value that was read had been deleted, or had expired";
@@ -164,7 +167,10 @@ public final class ResponseExplainer {
         return new ResponseExplanation(Outcome.UNCERTAIN, false, withHints(text), text);
     }
 
-    /** The other replicas usually store the write a moment after the response. */
+    /**
+     * Says how many nodes have acknowledged a write. Fewer than N replicas are called "enough",
+     * because the others usually store the write a moment after the response.
+     */
     private String quorumOfWrite() {
         String done = StringUtils.capitalize(done().word());
         long stored = successes();
@@ -176,7 +182,10 @@ public final class ResponseExplainer {
                 : "%s on %s (W=%d).".formatted(done, successfulNodes(), response.required());
     }
 
-    /** Adds for which nodes a write has left hints, and where. */
+    /**
+     * Appends sentences that say for which nodes the write has left hints, and which nodes keep
+     * them.
+     */
     private String withHints(String headline) {
         List<String> sentences = new ArrayList<>(List.of(headline));
         Set<String> others = new TreeSet<>(response.hinted());
@@ -225,7 +234,8 @@ public final class ResponseExplainer {
                 .filter(Objects::nonNull)
                 .forEach(targets::add);
         if (keepers.contains(form.node())) {
-            targets.addAll(response.hinted()); // the coordinator keeps those that no fallback takes
+            // The coordinator keeps the hints that no fallback takes.
+            targets.addAll(response.hinted());
         }
         return "It went %sto %s as a hint for %s."
                 .formatted(
@@ -334,7 +344,10 @@ public final class ResponseExplainer {
                 : "Only %s answered, and %s had %s.".formatted(answered, missed.node, write);
     }
 
-    /** Returns the last value of the console that the value of this read has replaced. */
+    /**
+     * Returns the latest value that was put from the console and then overwritten by the value that
+     * this read has returned.
+     */
     private Optional<ValueLabel> overwritten() {
         if (cluster.ring().keepsSiblings(form.key().key())) {
             return Optional.empty();
@@ -348,7 +361,8 @@ public final class ResponseExplainer {
 
     /**
      * Returns the newest write on the nodes that did not answer a read, if it is newer than the
-     * answer. Siblings are left out, because a later one need not replace an earlier one.
+     * answer. The result is empty for a cart, because there a later write need not replace an
+     * earlier one.
      */
     private Optional<MissedWrite> missedWrite() {
         List<String> answering = answering();

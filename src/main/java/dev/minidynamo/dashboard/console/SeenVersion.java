@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
  */
 public record SeenVersion(String version) {
 
-    /** The characters of an entity tag (RFC 9110, §8.8.3), and more of them than a version has. */
+    /**
+     * Allows the characters of an entity tag (RFC 9110, §8.8.3), up to a length that no version
+     * reaches.
+     */
     private static final Pattern TAG = Pattern.compile("[!#-~]{0,200}");
 
     public SeenVersion {

@@ -62,7 +62,8 @@ public final class ControlForms {
     }
 
     /**
-     * Without a {@code kind}, the link is slowed if there is a delay or a loss, and cut otherwise.
+     * The fields of a link fault. Without a {@code kind}, the link is slowed if a delay or a loss
+     * is given, and cut otherwise.
      */
     public record Link(
             @Nullable String a,

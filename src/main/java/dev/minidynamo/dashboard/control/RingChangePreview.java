@@ -31,10 +31,13 @@ public record RingChangePreview(
         String comparison,
         String warning) {
 
-    /** The number of copies with which one node can fail while reads and writes go on. */
+    /** The smallest N with which reads and writes go on while one node is down. */
     private static final int SAFE_COPIES = 3;
 
-    /** With fewer keys on a node, the keys of an arc depend more on chance than on its length. */
+    /**
+     * With fewer keys on a node, the number of keys that move depends mostly on chance, so it is
+     * not estimated.
+     */
     private static final int MIN_KEYS_TO_ESTIMATE = 50;
 
     static RingChangePreview join(ClusterSnapshot snapshot, NodeId id) {
@@ -79,7 +82,10 @@ public record RingChangePreview(
                 joins ? warning(snapshot.config().n()) : "");
     }
 
-    /** N never changes while a cluster runs, so a cluster that began with one node keeps N=1. */
+    /**
+     * Returns a warning if N is too small for a new node to add safety. N never changes while a
+     * cluster runs, so a cluster that began with one node keeps N=1.
+     */
     private static String warning(int n) {
         return n >= SAFE_COPIES
                 ? ""

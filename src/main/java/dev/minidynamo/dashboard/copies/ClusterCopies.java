@@ -29,8 +29,9 @@ public record ClusterCopies(
     }
 
     /**
-     * Returns the rows without the keys of scenarios, unless there are no others. If several runs
-     * have a key with the same name, only the last run has a row for it.
+     * Returns the rows of the user's keys or, if there are none, the rows of the scenarios' keys.
+     * If several runs of a scenario have a key with the same name, only the key of the last run is
+     * returned.
      */
     public List<KeyCopyComparison> preferredRows() {
         List<KeyCopyComparison> own =
@@ -50,7 +51,10 @@ public record ClusterCopies(
                 .allMatch(node -> !node.isCurrent() || node.keys().containsKey(key));
     }
 
-    /** Returns the number of rows that a node owns, and of which it is known to lack a write. */
+    /**
+     * Returns the number of rows whose key this node owns but for which it is known to lack a
+     * write.
+     */
     public long rowsLackedBy(NodeId node) {
         return rows.stream()
                 .filter(row -> row.owners().contains(node))
@@ -59,7 +63,10 @@ public record ClusterCopies(
                 .count();
     }
 
-    /** Returns the number of hints for a node in all rows, without the first one of each row. */
+    /**
+     * Counts the hints for a node that repeat a key: in each row, all of its hints except the
+     * first.
+     */
     public long repeatedHintsFor(NodeId node) {
         return rows.stream()
                 .flatMap(row ->
@@ -71,8 +78,9 @@ public record ClusterCopies(
     }
 
     /**
-     * Returns the number of keys that the hints for some targets are about. Only the rows show
-     * this, so the result is {@code hints} itself unless the rows have exactly that many hints.
+     * Returns how many distinct keys the hints for the given targets belong to. {@code hints} is
+     * the total number of these hints. The keys are known only if the table's rows contain all of
+     * these hints; otherwise the method assumes one key per hint.
      */
     public long keysOfHints(long hints, Predicate<NodeId> target) {
         long[] byRow =

@@ -30,11 +30,17 @@ import java.util.stream.Stream;
  */
 public final class CopyPoller {
 
-    /** A query also has the rows, and as many keys that may replace them. */
+    /**
+     * The number of keys that pages may choose. The rest of a query is reserved for the keys of the
+     * table's rows, and for as many candidates that may replace them.
+     */
     static final int MAX_CHOSEN =
             LocalCopiesReport.Query.MAX_KEYS - 2 * RecentKeyRowSelector.MAX_ROWS;
 
-    /** An open page chooses its key again every second or, if it polls, every three seconds. */
+    /**
+     * How long a key stays chosen. An open page renews its choice every second or, if it polls,
+     * every three seconds.
+     */
     private static final long CHOSEN_MILLIS = 10_000;
 
     private final NodeClient http;
@@ -135,7 +141,9 @@ public final class CopyPoller {
             if (TrafficKeys.contains(key) && copies.isGone()) {
                 changed.remove(key);
                 rowSelector.remove(
-                        key); // the end of the traffic would look like the effect of a fault
+                        // The traffic generator deletes its keys when it stops. Rows with these
+                        // deletes would look like the effect of a fault.
+                        key);
             } else if (copies.isNowhere()) {
                 changed.remove(key);
             }

@@ -29,7 +29,8 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
 
     /**
      * The time within which a write reaches every healthy node. The nodes also report at slightly
-     * different moments, so an earlier difference says nothing about a fault.
+     * different moments, so copies that differ within this time after a write do not indicate a
+     * fault.
      */
     static final long WRITE_MILLIS = 2_000;
 
@@ -39,7 +40,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         CURRENT,
         /** Another copy or a hint replaces it. */
         OLD,
-        /** It lacks a write, but has one that the others lack. Only siblings can be so. */
+        /**
+         * The copy lacks a write, but has another write that the others lack. This happens only in
+         * a cart.
+         */
         CONCURRENT,
         /** The node owns the key and has no copy, although there is a value elsewhere. */
         MISSING,
@@ -125,7 +129,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
                 .anyMatch(hint -> hint.target().equals(node));
     }
 
-    /** Returns when a client's write that nothing replaces has reached a node; 0 if none has. */
+    /**
+     * Returns the time at which the latest client write in this holding reached the node; 0 if
+     * there is none. Writes that another copy or hint has replaced are ignored.
+     */
     private long writtenMillis(Holding holding, LatestNodeCopiesReport report) {
         long last = writtenMillis(holding.copy, holding.change, report);
         for (Hint hint : holding.hints) {
@@ -142,7 +149,8 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         if (change != null) {
             return change.cause() == Cause.CLIENT ? report.timeOf(change) : 0;
         }
-        // A busy node has forgotten the change. A version from the future says nothing about it.
+        // A busy node no longer remembers when the copy changed, so the time of the version is
+        // used, unless it lies in the future.
         long millis = cell.version().wallMillis();
         return millis < report.atMillis() + WRITE_MILLIS ? millis : 0;
     }
@@ -165,7 +173,8 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
 
     private static State compare(@Nullable CellPreview copy, boolean owner, List<CellPreview> all) {
         if (copy == null) {
-            // The nodes remove a tombstone one after the other, so its absence is no difference.
+            // The nodes remove a tombstone one after the other, so a missing tombstone does not
+            // count as a missing write.
             boolean needed = owner && all.stream().anyMatch(cell -> hasValue(cell, all));
             return needed ? State.MISSING : State.ABSENT;
         }
@@ -198,7 +207,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
                 .toList();
     }
 
-    /** Returns the copy with the newest write; of siblings, one that lacks no value comes first. */
+    /**
+     * Returns the copy with the newest version. If several copies of a cart have this version,
+     * prefers a copy that no other copy or hint replaces.
+     */
     public Optional<CellPreview> newestCopy() {
         return holdings.stream()
                 .flatMap(holding -> Stream.ofNullable(holding.copy))

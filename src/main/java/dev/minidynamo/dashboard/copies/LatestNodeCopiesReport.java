@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param report null if the node has never sent one
  * @param atMillis the time at which the report was requested
- * @param changeMillis the time of each change in the report on this machine's clock, by its number
+ * @param changeMillis maps the number of each change in the report to its time on this machine's
+ *     clock
  * @param firstMillis the time at which the first report of the node's process was requested
  */
 public record LatestNodeCopiesReport(
@@ -32,14 +33,16 @@ public record LatestNodeCopiesReport(
         Map<Long, Long> changeMillis,
         long firstMillis) {
 
-    /** Spans two requests that a busy node has not answered in time. */
+    /**
+     * The age up to which a report counts as recent. It allows a busy node to miss two requests.
+     */
     private static final long RECENT_MILLIS = 6_000;
 
     /** The outcome of the last request. */
     public enum Status {
         ANSWERED,
         SILENT,
-        /** The node has a version without the route. */
+        /** The node runs an older release, which lacks the route {@code /copies}. */
         UNSUPPORTED,
         /** The node requires an API token that the dashboard does not have. */
         UNAUTHORIZED
@@ -48,7 +51,10 @@ public record LatestNodeCopiesReport(
     public static final LatestNodeCopiesReport NONE =
             new LatestNodeCopiesReport(Status.SILENT, null, 0, Map.of(), Map.of(), 0);
 
-    /** Returns the state after a new report. A change keeps the time that it got first. */
+    /**
+     * Returns the state after a new report. The time of a change is estimated when the change is
+     * first reported, and is kept afterwards.
+     */
     public LatestNodeCopiesReport after(LocalCopiesReport next, long requestedMillis) {
         boolean sameProcess = report != null && report.startedMillis() == next.startedMillis();
         Map<Long, Long> known = sameProcess ? changeMillis : Map.of();
@@ -67,7 +73,10 @@ public record LatestNodeCopiesReport(
                 Status.ANSWERED, next, requestedMillis, states, times, first);
     }
 
-    /** Restores the change of a copy, which a busy node forgets within a second. */
+    /**
+     * If the copy is unchanged but the report no longer says how it last changed, takes this from
+     * the previous report. A busy node forgets its changes within a second.
+     */
     private KeyState withKnownChange(KeyState state, long nowMillis) {
         KeyState before = keys.get(Key.of(state.key()));
         if (state.change() != null
@@ -82,7 +91,10 @@ public record LatestNodeCopiesReport(
         return new KeyState(state.key(), state.copy(), aged, state.hints());
     }
 
-    /** Returns the state after a request without a report. Only a silent node keeps its last. */
+    /**
+     * Returns the state after a failed request. The last report is kept only if the node was
+     * silent.
+     */
     public LatestNodeCopiesReport after(Status failure) {
         return failure == Status.SILENT
                 ? new LatestNodeCopiesReport(
@@ -115,7 +127,8 @@ public record LatestNodeCopiesReport(
                         .mapToLong(cell -> cell.version().wallMillis())
                         .max()
                         .orElse(0);
-        // If the nodes' clocks are ahead of this one, an old key must not keep new ones out.
+        // The time of a version is capped, because the nodes' clocks may be ahead of the
+        // dashboard's. An old key would then look new, and keep newer keys out of the table.
         return changes(state).stream()
                 .mapToLong(change ->
                         change.cause() == Cause.CLIENT

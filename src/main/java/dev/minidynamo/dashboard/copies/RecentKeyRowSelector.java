@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the keys of the table: those that changed last. A new key takes the place of the one that
- * it replaces, so that no other row moves. The key of a scenario never replaces a key of the user.
+ * Chooses the keys of the table: those that changed last. A new key takes over the row of the key
+ * that it evicts, so that no other row moves. The key of a scenario never replaces a key of the
+ * user.
  */
 final class RecentKeyRowSelector {
 
@@ -22,7 +23,8 @@ final class RecentKeyRowSelector {
     static final int MAX_ROWS = 8;
 
     /**
-     * The time for which the row of a new change stays at least, so that it can be read under load.
+     * The minimum time for which a key that has just changed keeps its row, so that users can read
+     * the row under load.
      */
     static final long MIN_STAY_MILLIS = 5_000;
 
@@ -35,7 +37,10 @@ final class RecentKeyRowSelector {
         }
     }
 
-    /** A key's claim to a row. The keys of users rank highest, and among them the newest. */
+    /**
+     * The priority of a key for a row. Keys of users rank above those of scenarios, and then newer
+     * keys above older ones.
+     */
     private record Rank(boolean ofUser, long changedMillis) {
 
         static final Comparator<Rank> ORDER =

@@ -7,7 +7,10 @@ public final class TrafficKeys {
 
     public static final String PREFIX = "traffic/";
 
-    /** Marks the values of the traffic, which changes no others. */
+    /**
+     * Marks the values that the traffic generator has written. It never changes a value of another
+     * type.
+     */
     public static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
 
     private TrafficKeys() {}

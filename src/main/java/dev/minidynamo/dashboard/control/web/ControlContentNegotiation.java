@@ -31,7 +31,10 @@ public final class ControlContentNegotiation extends HeaderContentNegotiationStr
                 : MEDIA_TYPE_ALL_LIST;
     }
 
-    /** Spring would also take {@code text/*} for HTML. */
+    /**
+     * Whether the request explicitly accepts HTML. Spring's own check would also match
+     * {@code text/*}.
+     */
     static boolean acceptsHtml(HttpServletRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);
         return accept != null && accept.contains(MediaType.TEXT_HTML_VALUE);

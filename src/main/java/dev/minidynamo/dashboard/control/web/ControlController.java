@@ -87,7 +87,9 @@ class ControlController {
     }
 
     /**
-     * Changes the nodes or the network, which ends a running scenario. A page asks its user first.
+     * Carries out a change of the nodes or the network, which ends a running scenario. If the
+     * request comes from a page and would end a scenario or stop all writes, the user must confirm
+     * it first.
      *
      * @param outage if the change stops all writes, the beginning of the warning, such as "Without
      *     n2"
@@ -232,7 +234,8 @@ class ControlController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     ScenarioRun start(@PathVariable String name, @FormOrJson ControlForms.ScenarioStart form) {
         Duration pause = Duration.ofSeconds(form.pauseSeconds());
-        ScenarioService.Entry _ = scenarios.find(name); // an unknown name leaves Traffic on
+        // Refuses an unknown name before the traffic is stopped.
+        ScenarioService.Entry _ = scenarios.find(name);
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
         return scenarios.start(name, form.waits(), pause);
     }

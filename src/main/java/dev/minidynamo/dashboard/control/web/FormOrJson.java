@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Binds a record to the fields of a request: those of its query, its form and its JSON body.
- * Spring's {@code @ModelAttribute} reads no JSON, and its {@code @RequestBody} nothing else.
+ * Spring's {@code @ModelAttribute} reads no JSON, and its {@code @RequestBody} reads only the body.
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)

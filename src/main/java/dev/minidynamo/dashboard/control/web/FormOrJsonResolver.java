@@ -23,11 +23,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Creates the records that controllers take, from the fields of a query or form that have the names
- * of their components. With {@link FormOrJson}, the fields of a JSON body count too.
+ * Creates the record parameters of controller methods. Each component of a record gets the query or
+ * form field of the same name. With {@link FormOrJson}, the fields of a JSON body count too.
  *
- * <p>Spring's own binding would also take headers for fields, and fails on names such as {@code
- * key.x}.
+ * <p>Spring's own binding would also bind request headers to the components, and fails on names
+ * such as {@code key.x}.
  */
 public final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
 

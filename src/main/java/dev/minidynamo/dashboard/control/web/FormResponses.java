@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 @ControllerAdvice(assignableTypes = ControlController.class)
 class FormResponses implements ResponseBodyAdvice<Object> {
 
-    /** The addresses that the field {@code from} may have. */
+    /** The pages to which a form may return, which it names in its field {@code from}. */
     private static final Pattern ORIGINS =
             Pattern.compile(BigScreenController.PAGE + "(\\?show=ring)?|keys(\\?[\\w%&=.*-]*)?");
 
@@ -92,7 +92,10 @@ class FormResponses implements ResponseBodyAdvice<Object> {
                 && request.getParameter("confirm") == null;
     }
 
-    /** Whether the request comes from a form or a page's script, which can still ask the user. */
+    /**
+     * Whether the sender can still ask the user for a confirmation. This holds for an unconfirmed
+     * form, and for a page's script that sends {@code X-Ask-First}.
+     */
     boolean canAsk() {
         return isUnconfirmed() || request.getHeader("X-Ask-First") != null;
     }
