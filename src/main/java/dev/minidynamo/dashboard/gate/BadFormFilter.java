@@ -42,7 +42,10 @@ public final class BadFormFilter implements Filter {
         }
     }
 
-    /** Parses a multipart form now, because later its failure looks like that of a connection. */
+    /**
+     * Whether a multipart form is malformed. The form is parsed here, because a later failure to
+     * parse it could not be told from a broken connection.
+     */
     private static boolean hasBrokenParts(HttpServletRequest request) {
         if (!StringUtils.startsWithIgnoreCase(request.getHeader("Content-Type"), "multipart/")
                 || KeyRoute.contains(request.getServletPath())) {

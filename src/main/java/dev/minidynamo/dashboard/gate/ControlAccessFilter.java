@@ -71,7 +71,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
      * Creates a filter that accepts the host names {@code hosts} (without ports), localhost and all
      * IP addresses.
      *
-     * @param secrets those that are accepted; without any, no secret is needed
+     * @param secrets the accepted secrets; if the list is empty, no secret is needed
      */
     public ControlAccessFilter(ServerKind kind, List<String> secrets, Set<String> hosts) {
         this.kind = kind;
@@ -107,7 +107,8 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         HttpFields headers = request.headers();
         if (needsSecret()) {
             String origin = headers.get(HttpHeader.ORIGIN);
-            // The preflight request of an allowed origin has been answered before the gate.
+            // Preflight requests from allowed origins are answered before the gate, so this origin
+            // is not allowed.
             if (origin != null && headers.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
                 throw HostAndOriginCheck.refusalOfKeys(origin);
             }
@@ -157,7 +158,10 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         return !secrets.isEmpty() && kind != ServerKind.OPEN_DASHBOARD;
     }
 
-    /** Returns the header that was sent. A page of another site could set X-Forwarded-Host. */
+    /**
+     * Returns the {@code Host} header as the client sent it. {@code X-Forwarded-Host} is ignored,
+     * because a page of another site could set it.
+     */
     private static @Nullable String sentHost(HttpServletRequest request) {
         return request.getAttribute(RawRequest.ATTRIBUTE) instanceof RawRequest sent
                 ? sent.headers().get(HttpHeader.HOST)

@@ -32,7 +32,8 @@ import java.util.List;
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
  * so that no thread waits for a slow client. Requests for keys go to the proxy, if there is one,
- * and all others to the servlets. {@code ControlAccessFilter} decides for both who may enter.
+ * and all others to the servlets. In both cases, {@code ControlAccessFilter} decides whether the
+ * request is allowed.
  */
 public final class DashboardRequestGate extends RequestGate {
 
@@ -47,6 +48,8 @@ public final class DashboardRequestGate extends RequestGate {
     private final List<String> origins;
 
     /**
+     * Creates the gate in front of {@code servlets}.
+     *
      * @param keyProxy receives the requests for keys, with a {@link RawRequest} whose path begins
      *     with {@code /kv}
      * @param origins the origins whose pages may send such requests
@@ -141,9 +144,11 @@ public final class DashboardRequestGate extends RequestGate {
     }
 
     /**
-     * The rules that allow any key would let Jetty replace what it cannot decode.
+     * Refuses a query that cannot be decoded. Jetty's URI rules are relaxed so that any key is
+     * allowed, and with these rules Jetty would silently replace what it cannot decode.
      *
-     * @param anyBytes whether the query need not be UTF-8; the page Keys has keys in its addresses
+     * @param anyBytes whether the query may contain bytes that are not UTF-8, as the keys in the
+     *     addresses of the page Keys do
      */
     private static void checkQuery(@Nullable String query, boolean anyBytes) {
         try {

@@ -38,6 +38,8 @@ public final class DashboardServerConfiguration
     private final List<String> origins;
 
     /**
+     * Creates the configuration.
+     *
      * @param keyProxy the handler for {@code /kv}; only a dashboard has one
      */
     DashboardServerConfiguration(ObjectProvider<ProxyHandler> keyProxy, Settings settings) {

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a snapshot says about the nodes that count their keys. They count at slightly different
- * moments, so the counts alone cannot tell a fault from a write that is under way.
+ * The facts from a snapshot that are needed to interpret the nodes' key counts. The nodes count at
+ * slightly different moments, so the counts alone cannot tell a fault from a write that is under
+ * way.
  *
  * @param behind the running nodes that have missed writes
  * @param absent the nodes that do not run, and have missed the {@link Tally#recent} writes
@@ -22,7 +23,10 @@ import java.util.stream.Stream;
  */
 record CountContext(Set<String> behind, Set<String> absent, long settledMillis) {
 
-    /** Exceeds the usual timeout of a write, after which it becomes a hint. */
+    /**
+     * How long a write may be under way. It exceeds the usual timeout, after which a write is
+     * stored as a hint.
+     */
     private static final long WRITE_MILLIS = 4_000;
 
     /** Nodes round the time of their oldest hint down to a second. */
@@ -51,7 +55,11 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
                 anyRowMayDiffer ? Long.MIN_VALUE : nowMillis - WRITE_MILLIS);
     }
 
-    /** Deletes, expiries and changes of the ring leave no time of a write in a count. */
+    /**
+     * Whether a key has been deleted or has expired on a node since the snapshot, or the ring has
+     * changed. Unlike a write, these changes leave no timestamp in a count, so they may explain a
+     * difference in any row.
+     */
     private static boolean hasRemovedOrMoved(
             ClusterSnapshot snapshot, NodeSnapshot node, NodeReport after) {
         StoreStatus before = node.report().store();
@@ -60,7 +68,10 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
                 || after.ringEpoch() != snapshot.ring().members().changes();
     }
 
-    /** A node that ended while it was catching up has an unknown part of the recent writes. */
+    /**
+     * Whether a stopped node has missed all writes since {@code sinceMillis}. This is false for a
+     * node that stopped while it was catching up, because it has an unknown part of these writes.
+     */
     private static boolean isAbsentSince(
             ClusterSnapshot snapshot, NodeSnapshot node, long sinceMillis) {
         long oldest = oldestHintMillis(snapshot, node);
@@ -93,7 +104,9 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
                                                         - hints.oldestAgeMillis()))
                         .min()
                         .orElse(Long.MAX_VALUE);
-        // If the process stopped within that second, it still got the writes before.
+        // The time of the oldest hint is rounded down to a second. If the process stopped within
+        // that second, it still received the writes before its stop, so the time of the stop is
+        // used.
         long stopped = target.view().sinceMillis();
         boolean within =
                 target.condition().stopped()
@@ -106,7 +119,10 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
         return nodes.map(NodeSnapshot::id).collect(Collectors.toSet());
     }
 
-    /** Returns a node's share of keys, as pending if their last write explains a difference. */
+    /**
+     * Marks a node's lag as pending if a write that is still under way can explain it. Otherwise
+     * returns the lag unchanged.
+     */
     FolderLag allowingForWrites(String node, FolderLag share, long writtenMillis) {
         return share.differs() && !behind.contains(node) && writtenMillis > settledMillis
                 ? share.asPending()

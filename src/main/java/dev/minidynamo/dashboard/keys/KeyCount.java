@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The keys of a folder, as the counts of the nodes show them. For each set of owners, the count of
- * the owner in the middle is taken, so that one node which has missed writes or deletes does not
- * change the result. Owners that are known to be behind are left out of this. If all are behind, as
- * in a split, only those with most recent writes are considered.
+ * The number of keys in a folder, combined from the counts of the nodes. For each set of owners,
+ * the median of their counts is used, so that one node which has missed writes or deletes does not
+ * change the result. Owners that are known to be behind are left out of the median. If all owners
+ * are behind, as in a split, only the owners with the highest number of recent writes are used.
  *
  * @param certain whether all owners that have answered have the same keys, and are enough for a
  *     read
  * @param sameSize whether these owners also have the same number of bytes
- * @param shares by node; none if the nodes have not counted
- * @param missed the writes that nodes have missed which do not run
+ * @param shares how much of the folder each node has; empty if the nodes have not counted
+ * @param missed for each stopped node, the number of keys whose writes it has missed
  */
 public record KeyCount(
         Tally tally,
@@ -35,7 +35,10 @@ public record KeyCount(
     }
 
     /**
-     * @param counts for each node that has answered, its tallies by their owners
+     * Combines the counts of the nodes.
+     *
+     * @param counts for each node that has answered, its tallies, grouped by the set of nodes that
+     *     own the keys
      * @param enough whether these nodes are known to have every acknowledged write
      */
     static KeyCount of(
@@ -70,7 +73,10 @@ public record KeyCount(
                 sum(chosen), enough && agreed, sameSize, shares, missed(chosen, context.absent()));
     }
 
-    /** Returns the tallies of the owners of some keys, smallest first. */
+    /**
+     * Returns what each of these owners has counted for the keys that they own together, smallest
+     * count first.
+     */
     private static List<Tally> talliesOf(
             Map<String, Map<String, Tally>> counts, String owners, Set<String> except) {
         return counts.entrySet().stream()

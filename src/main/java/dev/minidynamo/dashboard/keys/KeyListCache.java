@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps the last count of each list that is open in a browser, and decides when the nodes count it
- * again: only after a change, and only as often as they can afford.
+ * again: only after a change, and with pauses that limit the load on the nodes.
  */
 public final class KeyListCache {
 
@@ -24,13 +24,17 @@ public final class KeyListCache {
     static final int MAX_LISTS = 100;
 
     /**
-     * The pause after a count, for each key of the fullest node and each watched list. A key takes
-     * less than a tenth of this to count. The time of the last count is no measure, because it is
-     * mostly waiting while the nodes are busy, which is when the list changes.
+     * The pause between two counts of a list is this time, multiplied by the number of keys on the
+     * fullest node and by the number of open lists. Counting one key takes less than a tenth of
+     * this time. The pause is not based on the duration of the last count, because that is mostly
+     * waiting time while the nodes are busy, and that is exactly when the list changes.
      */
     private static final Duration PAUSE_PER_KEY = Duration.ofNanos(8_000);
 
-    /** A visible page asks every second or, if it polls, every three seconds. */
+    /**
+     * A list that has not been requested for this time is dropped. A visible page requests its list
+     * every second or, if it polls, every three seconds.
+     */
     static final Duration WATCHED = Duration.ofSeconds(10);
 
     /**
@@ -42,7 +46,8 @@ public final class KeyListCache {
     public record Count(KeyListing listing, long atMillis, State state, boolean provisional) {}
 
     /**
-     * What the nodes report without counting. While it is the same, so is every list.
+     * The figures from the nodes' regular reports that show whether their keys have changed. As
+     * long as this state stays the same, no list needs to be counted again.
      *
      * @param mostKeys the entries in the largest index, which a count has to go through
      */
@@ -63,7 +68,10 @@ public final class KeyListCache {
         }
     }
 
-    /** Each write appends a record. A value expires without one, but changes the live keys. */
+    /**
+     * The figures of one node. Each write increases {@code records}. An expiry appends no record,
+     * but changes {@code liveKeys}.
+     */
     record NodeState(
             String id,
             long startedMillis,
@@ -106,7 +114,9 @@ public final class KeyListCache {
         }
         long pause = PAUSE_PER_KEY.toNanos() * state.mostKeys * lists.size();
         if (!state.behindByNode().equals(last.count.state.behindByNode())) {
-            pause = 0; // the bars would contradict the heads of their columns
+            // A node has fallen behind or caught up. Count at once, or the bars would contradict
+            // the node's status in the column header.
+            pause = 0;
         }
         boolean due =
                 !last.counting

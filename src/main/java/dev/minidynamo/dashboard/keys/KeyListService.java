@@ -30,7 +30,10 @@ public class KeyListService {
     /** About one screen. */
     static final int ROWS_PER_PAGE = 25;
 
-    /** Enough for the largest index, and short enough to do without a node that has just hung. */
+    /**
+     * Long enough to count the largest index, but short enough that a node which has just started
+     * to hang does not block the list for long.
+     */
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String NOT_COUNTED =
@@ -140,7 +143,10 @@ public class KeyListService {
         }
     }
 
-    /** Whether hints wait for all of these nodes that own some key. */
+    /**
+     * Whether there is a key for which each of its owners among {@code nodes} still has hints
+     * waiting. All of them may then lack the same write.
+     */
     private static boolean mayAllLackAHint(ClusterSnapshot snapshot, Set<String> nodes) {
         return snapshot.ring().preferenceLists().stream()
                 .anyMatch(list ->
@@ -150,7 +156,10 @@ public class KeyListService {
                                 .allMatch(owner -> snapshot.hintsFor(owner) > 0));
     }
 
-    /** Whether these nodes include, for every key, one of any W of its owners. */
+    /**
+     * Whether these nodes together have every write that W owners have acknowledged. This holds if,
+     * for every key, fewer than W of its owners are missing from {@code nodes}.
+     */
     private static boolean hasEveryWrite(ClusterSnapshot snapshot, Set<String> nodes) {
         return snapshot.ring().preferenceLists().stream()
                 .allMatch(list ->

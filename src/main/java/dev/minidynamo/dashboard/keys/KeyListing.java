@@ -74,7 +74,8 @@ public record KeyListing(
                     copy.unreadable()
                             || copy.alive().stream()
                                     .allMatch(value -> value.text() != null || value.bytes() == 0);
-            // The usual label of such a value is its size, which has a column of its own here.
+            // A value without a text is usually labelled with its size, but this list has a
+            // separate column for sizes.
             List<ValueLabel> labels =
                     hasText
                             ? ValueLabel.of(copy)
@@ -84,7 +85,8 @@ public record KeyListing(
     }
 
     /**
-     * Merges the pages of the nodes, which have one row more than the result.
+     * Merges the pages that the nodes have returned. Each node was asked for one extra row, which
+     * shows whether there is a next page.
      *
      * @param enough whether these nodes are known to have every acknowledged write
      */
@@ -115,7 +117,10 @@ public record KeyListing(
         return new KeyListing(rows, KeyCount.of(totals, enough, context), next, caveat);
     }
 
-    /** A folder that has only one key is shown as this key. */
+    /**
+     * Merges what the nodes report for one row. A folder that contains only one key is shown as
+     * that key.
+     */
     private static Row merge(
             KeyFolderQuery query,
             Set<String> nodes,
@@ -178,12 +183,17 @@ public record KeyListing(
         return new KeyListing(rows, null, page.cursor(), caveat);
     }
 
-    /** A cursor has the form of those of {@code /kv}, so that saved addresses keep their place. */
+    /**
+     * Encodes a name as a cursor. The format is the same as in {@code /kv}, so that bookmarked
+     * addresses still lead to the same position.
+     */
     static String cursorOf(String name) {
         return ListCursor.encode(name.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Returns the name that a cursor has; throws a {@link KeysException} if it has none. */
+    /**
+     * Decodes a cursor to the name in it; throws a {@link KeysException} if the cursor is invalid.
+     */
     static String nameOf(String cursor) {
         try {
             return cursor.isEmpty()
@@ -195,7 +205,8 @@ public record KeyListing(
     }
 
     /**
-     * Whether a difference was taken for a write under way, which only a later count can confirm.
+     * Whether a difference between nodes was attributed to a write under way. Only a later count
+     * can confirm this.
      */
     boolean hasPending() {
         return Stream.concat(Stream.ofNullable(total), rows.stream().map(Row::count))

@@ -18,11 +18,12 @@ import java.util.Objects;
 import java.util.StringJoiner;
 
 /**
- * An address of the page Keys: a page of the list, and what is open beside it. Every link of the
- * page is a changed copy of its address, so the list keeps its place.
+ * An address of the page Keys: a page of the list, and what is open beside it. Every link on the
+ * page is a modified copy of the current address, so following it keeps the position in the list.
  *
- * @param prefix has an empty text for all keys
- * @param pattern has an empty text, or a {@code *}; then the prefix is what precedes the first one
+ * @param prefix the prefix of the listed keys; empty to list all keys
+ * @param pattern a search pattern that contains {@code *}, or empty. With a pattern, {@code prefix}
+ *     is the text before its first {@code *}
  * @param cursor the cursor of this page; empty for the first page
  * @param back the cursors of the pages before this one, without the first page. Nodes list only
  *     forwards, so the address remembers the way back
@@ -37,7 +38,7 @@ public record KeysAddress(
         @Nullable EncodedKey key,
         String version) {
 
-    /** What stands beside the list. */
+    /** What is shown beside the list. */
     public enum View {
         NOTHING,
         VALUE,
@@ -55,8 +56,8 @@ public record KeysAddress(
             new KeysAddress(NO_PREFIX, NO_PREFIX, "", List.of(), View.NOTHING, null, "");
 
     /**
-     * Parses a query as it was sent, because a key need not be text. Without a prefix, the list
-     * shows the neighbours of the key.
+     * Parses the raw query string, because a key need not be valid UTF-8. If the query has a key
+     * but no prefix, the list shows the folder of this key.
      *
      * @throws IllegalArgumentException if the key or the prefix is too long
      */
@@ -65,7 +66,8 @@ public record KeysAddress(
         String keyBytes = fields.getOrDefault("key", "");
         EncodedKey key = keyBytes.isEmpty() ? null : ofBytes(keyBytes);
         String prefix = fields.getOrDefault("prefix", KeyPart.parentOf(keyBytes));
-        String find = fields.get("find"); // unlike in a prefix, * is no ordinary character here
+        // In "find", * is a wildcard; in "prefix", it is an ordinary character.
+        String find = fields.get("find");
         if (find != null) {
             prefix = find.split("\\*", -1)[0];
         }
@@ -139,8 +141,9 @@ public record KeysAddress(
     }
 
     /**
-     * Returns the search for the keys that contain this text or pattern anywhere; null if this is
-     * that search, or it would be too long.
+     * Returns the address of a wider search, which finds this prefix or pattern anywhere in a key.
+     * Returns null if the search is already that wide, or if its pattern would be empty or too
+     * long.
      */
     public @Nullable KeysAddress anywhere() {
         String bytes = bytesOf(hasPattern() ? pattern : prefix);
@@ -150,7 +153,9 @@ public record KeysAddress(
                 : new KeysAddress(NO_PREFIX, ofBytes(wider), "", List.of(), View.NOTHING, null, "");
     }
 
-    /** Returns the question for the nodes; throws a {@link KeysException} for a wrong cursor. */
+    /**
+     * Returns the query to send to the nodes; throws a {@link KeysException} for an invalid cursor.
+     */
     KeyFolderQuery folderQuery() {
         return new KeyFolderQuery(
                 bytesOf(prefix),
@@ -159,7 +164,7 @@ public record KeysAddress(
                 KeyListService.ROWS_PER_PAGE + 1);
     }
 
-    /** Whether the open key belongs to a page after this one, which has this listing. */
+    /** Whether the open key is on a later page of the list. {@code listing} is the current page. */
     public boolean hasKeyOnLaterPage(KeyListing listing) {
         if (key == null || listing.next() == null) {
             return false;
@@ -181,7 +186,9 @@ public record KeysAddress(
         String before = name.substring(0, name.length() - 1);
         int last = name.charAt(name.length() - 1) - 1;
         if (folderQuery().isFolder(before + (char) last)) {
-            last--; // A cursor that names a folder would lead to the folders.
+            // A cursor that names a folder would open the list among the folders, which come before
+            // the keys.
+            last--;
         }
         if (last >= 0) {
             before += (char) last + (name.length() < Key.MAX_BYTES ? "\u00ff" : "");

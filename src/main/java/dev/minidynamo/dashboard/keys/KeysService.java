@@ -47,7 +47,10 @@ public class KeysService {
     /** Each export holds a page or two of values in memory. */
     static final int MAX_EXPORTS = 2;
 
-    /** With a second between them, these outlast a short overload. */
+    /**
+     * The number of attempts for each request of a long job. They are a second apart, so together
+     * they outlast a short overload.
+     */
     private static final int MAX_PATIENT_ATTEMPTS = 5;
 
     /** Longer than a node's own timeout, so that the page shows the node's answer. */
@@ -87,12 +90,17 @@ public class KeysService {
                 folders, parse(answer, KeyPage.class), belowQuorum ? BELOW_QUORUM : caveat);
     }
 
-    /** Asks each node that answers for its own copies of some keys, which repairs none of them. */
+    /**
+     * Asks each answering node for its own copies of some keys, and compares them. Unlike a read,
+     * this does not trigger read repair.
+     */
     public Map<Key, KeyCopyComparison> compare(List<Key> keys, ClusterSnapshot snapshot) {
         if (keys.isEmpty()) {
             return Map.of();
         }
-        CopyPoller copies = new CopyPoller(http); // not the live table's, which would get rows
+        // A separate poller, because the shared one would add these keys to the table on the page
+        // Live.
+        CopyPoller copies = new CopyPoller(http);
         keys.forEach(copies::choose);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             snapshot.nodes().stream()
@@ -127,7 +135,9 @@ public class KeysService {
         }
     }
 
-    /** Returns a client for long work. */
+    /**
+     * Returns a client that retries failed requests, for long jobs such as an import or an export.
+     */
     public KeyClient patientClient() {
         return client(MAX_PATIENT_ATTEMPTS);
     }
@@ -158,7 +168,10 @@ public class KeysService {
         return body;
     }
 
-    /** Says what a refusal means for the user, and then what the node has said. */
+    /**
+     * Converts a node's refusal to an exception. Its message says what the refusal means for the
+     * user, followed by the node's own reason.
+     */
     public static KeysException failure(ServerAnswer answer) {
         JsonNode problem = answer.http().as(JsonNode.class);
         boolean open =
@@ -183,7 +196,10 @@ public class KeysService {
                                 .replaceFirst("[^.]$", "$0."));
     }
 
-    /** Says why work on many keys has failed and what to do, and then what the client has said. */
+    /**
+     * Converts the failure of a job on many keys to an exception. Its message says why the job
+     * failed and what to do, followed by the details from the client.
+     */
     public KeysException explain(ClientException failure) {
         ClusterSnapshot snapshot = poller.snapshot();
         String meaning =

@@ -32,7 +32,10 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
 
     public static final FolderLag NONE = notOld(0, 0);
 
-    /** Of the keys that a node owns, how many were written since it stopped. */
+    /**
+     * The writes that a stopped node has missed: of the {@code owned} keys that it owns,
+     * {@code keys} were written since it stopped.
+     */
     public record Missed(long keys, long owned) {}
 
     /** Describes a node that may lack keys, but whose copies are not known to be old. */
@@ -66,9 +69,9 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
     }
 
     /**
-     * Compares one owner with the other owners of the same keys. That a node is behind does not
-     * make these copies old, because its missed writes may be of other keys. In a split, every node
-     * is behind.
+     * Compares one owner with the other owners of the same keys. Being behind is not enough to mark
+     * its copies as old, because the writes that it has missed may belong to other keys. In a
+     * split, for example, every node is behind.
      *
      * @param owned the number of these keys
      * @param behind see {@link NodeLag#behind}
@@ -79,7 +82,8 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
             Tally own, long owned, boolean behind, List<Tally> all, List<Tally> complete) {
         FolderLag notOld = notOld(own.keys(), owned);
         if (all.stream().anyMatch(tally -> tally.keys() > 0 && tally.cellHash() == 0)) {
-            return notOld; // an older release does not say enough about its copies
+            // A node of an older release reports no hash of its copies, so they cannot be compared.
+            return notOld;
         }
         Tally best =
                 Collections.max(
@@ -94,7 +98,10 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
         }
         FolderLag disputed = inDispute(own.keys());
         if (complete.isEmpty()) {
-            return own.recent() < best.recent() ? notOld : disputed; // the first lacks whole keys
+            // All owners are behind. If this one has fewer recent writes, the difference is
+            // explained by keys that it lacks entirely. Otherwise the counts do not show whose
+            // copies are newer.
+            return own.recent() < best.recent() ? notOld : disputed;
         }
         if (own.keyHash() != best.keyHash() || own.cellHash() == best.cellHash()) {
             return notOld;
@@ -103,8 +110,9 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
     }
 
     /**
-     * Example: n1 has 100 keys, and 60 of them were written since n2 left. n2 has 90 keys, and 20
-     * that are as recent. So it lacks 40 writes: 10 keys are missing, and 30 are old.
+     * Estimates how many of a node's copies are old. Example: n1 has 100 keys, and 60 of them were
+     * written since n2 left. n2 has 90 keys, and 20 that are as recent. So it lacks 40 writes: 10
+     * keys are missing, and 30 are old.
      */
     private static long countOldKeys(Tally own, Tally best) {
         long missing = Math.max(0, best.keys() - own.keys());
@@ -116,7 +124,7 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
         return one.keyHash() == other.keyHash() && one.newestMillis() > other.newestMillis();
     }
 
-    /** Whether the counts show no write of the second owner that the first one may lack. */
+    /** Whether the counts suggest that the first owner has every write that the second one has. */
     private static boolean includes(Tally one, Tally other) {
         return one.cellHash() == other.cellHash()
                 || (one.keys() == 1 && hasLaterWrite(one, other))
@@ -150,7 +158,10 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
         return findings.contains(Finding.PENDING);
     }
 
-    /** Whether the node lacks writes or deletes. Copies that it has to hand over are no fault. */
+    /**
+     * Whether the node lacks writes or deletes. Copies that it no longer owns and has yet to hand
+     * over do not count as a difference.
+     */
     public boolean differs() {
         return old() || disputed() || current() != owned;
     }
@@ -160,7 +171,10 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
         return keys - oldKeys - foreign;
     }
 
-    /** There is no bar if an unknown number of copies is old, and no full bar in a dispute. */
+    /**
+     * Whether the page draws a bar. It draws none if an unknown number of copies is old, or if the
+     * bar would be full although the copies are disputed.
+     */
     public boolean hasBar() {
         return owned > 0 && (!old() || oldKeys > 0) && (!disputed() || current() < owned);
     }

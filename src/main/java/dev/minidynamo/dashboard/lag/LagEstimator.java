@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 /** Estimates how far each node is behind, from one sample of the cluster. */
 public final class LagEstimator {
 
-    /** A younger hint may only mean that one write was slow. This exceeds its usual timeout. */
+    /**
+     * The age from which hints show that a reachable node is behind. It exceeds the usual timeout
+     * of a write, because a younger hint may only mean that one write was slow.
+     */
     private static final long MIN_HINT_AGE_MILLIS = 4_000;
 
     /**
@@ -107,14 +110,19 @@ public final class LagEstimator {
                 measurable ? Integer.valueOf(percentCurrent(held, lacking, owned)) : null);
     }
 
-    /** The missed writes may be of keys that the node holds, or of new ones. */
+    /**
+     * Returns the percentage of a node's keys that are current. A missed write may belong to a key
+     * that the node holds or to a new key, so the total lies between {@code held} and {@code held +
+     * lacking}.
+     */
     private static int percentCurrent(long held, long lacking, long owned) {
         long all = Math.clamp(owned, Math.max(held, lacking), held + lacking);
         return (int) (100 * (all - lacking) / all);
     }
 
     /**
-     * Whether anti-entropy would have found a difference, and nothing can have caused one since.
+     * Whether anti-entropy has compared this node with its peers, and there are no link faults or
+     * hints that could indicate a newer difference.
      */
     private boolean hasComparedWithPeers(Reported node) {
         AntiEntropyStatus antiEntropy = node.report.antiEntropy();
@@ -152,10 +160,11 @@ public final class LagEstimator {
     }
 
     /**
-     * Corrects a count of hints, because several nodes can keep a hint of the same key. Example: n2
-     * is down, and clients write five keys through n1 and n3. Each keeps five hints, but n2 lacks
-     * five keys. The table shows such repetitions for its rows. Beyond these, the count is limited
-     * to the keys of the fullest node if every node owns every key.
+     * Converts a count of hints to a count of keys. They differ because several nodes can keep a
+     * hint of the same key. Example: n2 is down, and clients write five keys through n1 and n3.
+     * Each keeps five hints, but n2 lacks five keys. Such duplicates are known, and subtracted,
+     * only for the keys in the table. If every node owns every key, the result is also capped at
+     * the number of keys on the fullest node.
      */
     private long keysOfHints(long hints, NodeId node) {
         long keys = hints - copies.repeatedHintsFor(node);
@@ -173,7 +182,11 @@ public final class LagEstimator {
         return Math.min(keys, allKeys);
     }
 
-    /** Estimates a node's keys from the node that is fullest for its share of the ring. */
+    /**
+     * Estimates how many keys a node should have. Each running node's key count, divided by its
+     * share of the ring, gives an estimate of the total. The highest of these is multiplied by this
+     * node's share.
+     */
     private long ownedKeys(NodeId id) {
         double allCopies = 0;
         for (Reported node : nodes) {

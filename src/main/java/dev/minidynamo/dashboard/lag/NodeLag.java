@@ -18,18 +18,24 @@ public record NodeLag(boolean behind, long keys, Accuracy accuracy, @Nullable In
     /** What the number of keys means. */
     public enum Accuracy {
         EXACT,
-        /** It comes from the hints for the node, or from its share of the ring. */
+        /** The number is estimated from the hints for the node, or from its share of the ring. */
         ESTIMATE,
-        /** It counts only the rows of the table. */
+        /** The number includes only the keys that the table shows. */
         LOWER_BOUND
     }
 
-    /** Whether the node may lack keys, although none is known. */
+    /**
+     * Whether it is unknown if the node lacks keys: none is known to be missing, but the count is
+     * not exact.
+     */
     public boolean isUnknown() {
         return accuracy == Accuracy.LOWER_BOUND && keys == 0;
     }
 
-    /** Whether the table shows that the node lacks writes, while no hint says how many. */
+    /**
+     * Whether the table shows that the node lacks writes, although there are no hints from which to
+     * estimate their number.
+     */
     public boolean lacksUncountedWrites() {
         return !behind && keys > 0;
     }

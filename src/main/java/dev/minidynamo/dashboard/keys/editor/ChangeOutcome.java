@@ -3,7 +3,10 @@ package dev.minidynamo.dashboard.keys.editor;
 /** The result of Save or Delete in the editor. */
 public sealed interface ChangeOutcome {
 
-    /** The key is as the user wants it. {@code text} says whether that took a write. */
+    /**
+     * The key now has the state that the user asked for. {@code text} says whether a write was
+     * needed.
+     */
     record Done(String text) implements ChangeOutcome {}
 
     /**
@@ -15,9 +18,12 @@ public sealed interface ChangeOutcome {
     record Refusal(Kind kind, String text, ValueForm form) implements ChangeOutcome {
 
         public enum Kind {
-            /** Another client has written the key. The same form may then overwrite it. */
+            /**
+             * Another client has written the key. If the user sends the form again, it overwrites
+             * that write.
+             */
             CONFLICT,
-            /** The user may save it anyway. */
+            /** The value is not valid JSON. The user may choose to save it anyway. */
             INVALID_JSON,
             FAILED
         }

@@ -21,7 +21,7 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
 
     private static final String TEXT_TYPE = "text/plain; charset=utf-8";
 
-    /** The longest time that is expected between two sendings of one form. */
+    /** The longest expected time between two submissions of the same form. */
     private static final long RESEND_MILLIS = 60_000;
 
     /**
@@ -34,7 +34,8 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
             ValueForm form, @Nullable StoredValue base, @Nullable Body file, long nowMillis) {
         String type = form.type();
         if (file != null && (type.isEmpty() || type.equals(form.shownType()))) {
-            type = file.contentType(); // the type that was shown describes other bytes
+            // The type in the form belongs to the old value, not to the uploaded file.
+            type = file.contentType();
         } else if (type.isEmpty()) {
             type = TEXT_TYPE;
         }
@@ -58,7 +59,8 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
         if (base != null
                 && mapping.equals(base.mapping())
                 && TextMapping.withLineFeeds(typed).equals(base.text())) {
-            return base.bytes(); // even if the type now names another charset
+            // The text is unchanged, so keep the bytes, even if the type now names another charset.
+            return base.bytes();
         }
         Charset charset;
         try {

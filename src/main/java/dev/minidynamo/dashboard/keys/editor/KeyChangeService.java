@@ -11,8 +11,8 @@ import org.springframework.stereotype.Service;
 
 /**
  * Carries out Save and Delete of the editor, unless they would replace a write that the user has
- * not seen. The methods take a fresh read of the key, and throw a {@link KeysException} if the form
- * is invalid or the nodes fail.
+ * not seen. Each method gets the result of a fresh read of the key, and throws a
+ * {@link KeysException} if the form is invalid or the nodes fail.
  */
 @Service
 public class KeyChangeService {
@@ -48,7 +48,9 @@ public class KeyChangeService {
             throw new KeysException("Choose the value to keep, or upload a file.");
         }
         EditedValue value = EditedValue.of(form, base, upload, System.currentTimeMillis());
-        // Two clients that both raise a counter from 5 to 6 must not both hear that it is saved.
+        // If the key has changed, a conditional write must go to the nodes even if the value is
+        // equal. Two clients that both raise a counter from 5 to 6 must not both be told that it
+        // was saved.
         boolean conditionDecides = changed && form.isConditional();
         if (base != null && stored.values().size() == 1 && !conditionDecides) {
             if (changed && value.isRepetitionOf(base)) {

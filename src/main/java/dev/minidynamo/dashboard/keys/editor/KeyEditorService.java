@@ -102,14 +102,14 @@ public class KeyEditorService {
         return new StoredKey(key, answer.server().name(), values, answer.context(), caveat);
     }
 
-    /** Replaces the values of a read. */
+    /** Writes a value that replaces the values which {@code read} has found. */
     ChangeOutcome write(StoredKey read, ValueForm form, EditedValue value) {
         ValueToWrite stored =
                 new ValueToWrite(value.bytes(), value.type(), 0, value.expiresAtMillis());
         return change(read, form, KeyLine.put(read.key().bytes(), stored), new Done("Saved."));
     }
 
-    /** Deletes the values of a read. */
+    /** Deletes the values that {@code read} has found. */
     ChangeOutcome delete(StoredKey read, ValueForm form) {
         return change(
                 read,

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  * What one node has of the open key.
  *
  * @param state how its copy compares with the others; see {@link KeyCopyComparison.State}
- * @param note this in words, unless the copy is current and the page shows its value
+ * @param note the state in words; empty if the copy is current and the page shows its value
  * @param unseen whether the copy is current, and the page shows another value
  * @param writtenMillis the time of the copy's newest write; 0 without a copy
- * @param waiting names the nodes that keep a hint of the key for this one; may be empty
+ * @param waiting the names of the nodes that keep a hint of the key for this node; may be empty
  */
 public record NodeCopy(
         String node,

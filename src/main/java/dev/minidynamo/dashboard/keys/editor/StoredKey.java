@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  *
  * @param node the node that answered; a write that follows goes to it
  * @param values none if the key has no value, and several if it has siblings; the newest is last
- * @param context with it, a write replaces the siblings; empty for an ordinary key
+ * @param context the context that a write must send to replace the siblings; empty for an ordinary
+ *     key
  * @param caveat how the read differed from the usual one; usually empty
  */
 public record StoredKey(

@@ -16,7 +16,7 @@ import java.util.Objects;
  * A value of a key, as the page shows it.
  *
  * @param text null if the value is not text
- * @param mapping the way back from the text to the bytes; null if the value cannot be edited
+ * @param mapping converts the edited text back to bytes; null if the value cannot be edited
  * @param expiresAtMillis {@link Cell#NEVER} if the value does not expire
  */
 public record StoredValue(

@@ -12,8 +12,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The way from a value's bytes to the text of the editor, and back. A value gets a mapping only if
- * going there and back gives the same bytes. So an edit changes no bytes but its own.
+ * The conversion between the bytes of a value and the text in the editor. A value gets a mapping
+ * only if converting it to text and back gives the same bytes. So saving changes only the bytes
+ * that the user has edited.
  */
 public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
 
@@ -25,7 +26,9 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
         LOW_BYTE_FIRST
     }
 
-    /** A browser makes all line ends the same. */
+    /**
+     * The line ends of the stored value. They must be recorded, because a browser normalizes them.
+     */
     public enum LineEnds {
         LF,
         CRLF,
@@ -85,7 +88,8 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
         if (!charset.equals(StandardCharsets.UTF_16) || bytes.length < 2) {
             return decoded.startsWith(MARK) ? Mark.PRESENT : Mark.NONE;
         }
-        return switch (HexFormat.of().formatHex(bytes, 0, 2)) { // its decoder drops the mark
+        // The UTF-16 decoder drops the byte order mark, so look for it in the bytes.
+        return switch (HexFormat.of().formatHex(bytes, 0, 2)) {
             case "feff" -> Mark.PRESENT;
             case "fffe" -> Mark.LOW_BYTE_FIRST;
             default -> Mark.NONE;
@@ -108,8 +112,8 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
     }
 
     /**
-     * Returns the bytes of a text as a browser sends it, or null if the charset cannot store it.
-     * Text that is not valid JSON keeps its indentation.
+     * Converts the text that a browser has sent to the bytes to store; returns null if the charset
+     * cannot encode it. Text that is not valid JSON keeps its indentation.
      */
     byte @Nullable [] bytesOf(String typed, Charset charset) {
         String text = withLineFeeds(typed);
@@ -124,7 +128,9 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
                     case MIXED -> text.replace(RETURN_SYMBOL, "\r");
                 };
         Charset exact = charset;
-        if (charset.equals(StandardCharsets.UTF_16)) { // its encoder always adds a mark
+        // The UTF-16 encoder always adds a byte order mark, so use a charset with a fixed byte
+        // order.
+        if (charset.equals(StandardCharsets.UTF_16)) {
             exact =
                     mark == Mark.LOW_BYTE_FIRST
                             ? StandardCharsets.UTF_16LE

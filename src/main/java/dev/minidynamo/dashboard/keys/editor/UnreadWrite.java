@@ -17,7 +17,10 @@ import java.util.List;
  */
 public record UnreadWrite(String version, String sentence) {
 
-    /** Returns the newest such write, or null if the read has seen all that matters. */
+    /**
+     * Returns the newest write that the read has missed, or null if there is none. A missed delete
+     * is ignored if the read found no value either.
+     */
     static @Nullable UnreadWrite of(KeyCopyComparison copies, StoredKey read) {
         CellPreview newest =
                 copies.holdings().stream()

@@ -56,7 +56,7 @@ public record ValueForm(
         ifUnchanged = requireNonNullElse(ifUnchanged, "");
     }
 
-    /** Returns the editor for a new key, whose name begins with this text. */
+    /** Returns the form for a new key, with {@code name} filled in as the beginning of its name. */
     public static ValueForm ofNewKey(String name) {
         return new ValueForm(name, "", "", NEVER, "", "", "", "", "", "", "");
     }
@@ -72,7 +72,7 @@ public record ValueForm(
         }
         List<StoredValue> merged = stored.value(version).map(List::of).orElse(stored.values());
         long expiresAt = latestExpiry(merged);
-        // The mapping of one value does not fit the text of another.
+        // If the values have different mappings, none of them fits the merged text.
         TextMapping mapping =
                 merged.stream().map(StoredValue::mapping).distinct().count() == 1
                         ? base.mapping()
@@ -111,7 +111,10 @@ public record ValueForm(
                 : String.join("\n", texts);
     }
 
-    /** Such values can be merged into a list. Others stand one after the other. */
+    /**
+     * Whether a value is one line of plain text. Such values are merged into a comma-separated
+     * list; other values are placed one below the other.
+     */
     private static boolean isPlainLine(StoredValue value) {
         String text = value.text();
         return text != null
@@ -152,7 +155,7 @@ public record ValueForm(
         return TextMapping.ofField(mapping);
     }
 
-    /** Returns the time that the form can keep, or {@link Cell#NEVER}. */
+    /** Returns the expiry time that {@link #KEEP} would keep, or {@link Cell#NEVER}. */
     public long keptExpiryMillis() {
         return expiresAt.matches("\\d{1,18}") ? Long.parseLong(expiresAt) : Cell.NEVER;
     }

@@ -20,15 +20,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The keys of a file, counted by their folders at the top. Names have one character for each byte.
- * The folder in which the user has begun has its own count, also if it lies within another.
+ * The keys of an uploaded file, counted by top-level folder. Names have one character for each
+ * byte. The folder from which the user has started the import gets its own count, even if it is not
+ * at the top level.
  */
 public final class FileFolders {
 
     /** Stands for the keys outside of folders, and for those of the folders beyond the limit. */
     static final String OTHERS = "";
 
-    /** As many as a user can choose among, and an address can name. */
+    /** Limits the list so that a user can still choose from it, and the choice fits into a URL. */
     static final int MAX_FOLDERS = 50;
 
     private static final KeyFolderQuery TOP = new KeyFolderQuery("", "", "", 1);
@@ -39,7 +40,7 @@ public final class FileFolders {
         long keys;
         final List<PageImport.Entry> first = new ArrayList<>();
 
-        /** Why the cluster would refuse one of them; null if it takes all. */
+        /** Why the cluster would refuse one of these keys; null if it accepts all of them. */
         @Nullable String problem;
     }
 
@@ -48,7 +49,9 @@ public final class FileFolders {
     private final SortedMap<String, Contents> byName = new TreeMap<>();
 
     /**
-     * @param within the folder in which the user has begun, or empty
+     * Creates empty counts.
+     *
+     * @param within the folder from which the user has started the import, or empty
      */
     FileFolders(String within, KeyApiDescription limits) {
         this.within = within;
@@ -62,7 +65,7 @@ public final class FileFolders {
         return new String(key, StandardCharsets.ISO_8859_1);
     }
 
-    /** Returns the folder at the top that has a key, or {@link #OTHERS}. */
+    /** Returns the top-level folder that contains a key, or {@link #OTHERS}. */
     static String topOf(String key) {
         return TOP.isFolder(key) ? TOP.rowOf(key) : OTHERS;
     }

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 
-/** Deletes the keys of a prefix for the page, by the same code as the command. */
+/** Deletes the keys with a prefix for the page Keys. It uses the same code as the command line. */
 @Service
 public class FolderDeletion {
 
@@ -32,8 +32,9 @@ public class FolderDeletion {
     }
 
     /**
-     * Returns the keys about which the user is asked: those that the list has counted. Throws a
-     * {@code KeysException} if they cannot be counted.
+     * Returns the count to show when the user is asked to confirm the deletion. It is the total of
+     * the list or, if the list has none, a new count. Throws a {@code KeysException} if the keys
+     * cannot be counted.
      */
     public KeyCount count(EncodedKey prefix, KeyListing listing) {
         if (listing.total() != null) {

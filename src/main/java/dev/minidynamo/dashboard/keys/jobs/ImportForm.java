@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * The choices for an import on the page.
  *
  * @param upload the id of the file in {@link Uploads}
- * @param options for an export, their prefix is the folder in which the user has begun
+ * @param options how to read the file. If the file is an export, the option {@code prefix} is the
+ *     folder from which the user has started the import
  * @param folders the {@link FileFolders#idOf ids} of the chosen folders; null if the user has not
  *     chosen yet
  */
@@ -29,7 +30,8 @@ public record ImportForm(
         @Nullable List<String> folders) {
 
     /**
-     * Reads the fields of a request. An empty one is found out from the file, except the prefix.
+     * Reads the fields of a request. An option whose field is empty is left unset, so that it is
+     * detected from the file. Only the prefix may be set to an empty text.
      */
     public static ImportForm parse(MultiValueMap<String, String> fields) {
         ImportOptions options = ImportOptions.NONE;
@@ -43,7 +45,8 @@ public record ImportForm(
                                     .toList());
         }
         if (options.has(ImportOption.KEY_NUMBER)) {
-            // The form always sends it; it counts if the first list names no field.
+            // The form sends key-number as a hidden field. It applies only if the user has chosen
+            // no other source for the keys.
             boolean hasOtherKey =
                     StringUtils.hasLength(fields.getFirst(nameOf(ImportOption.KEY)))
                             || options.has(ImportOption.KEY_NAMES);
@@ -58,12 +61,15 @@ public record ImportForm(
                         : null);
     }
 
-    /** The parameter {@code key} would open a key. */
+    /**
+     * Returns the parameter name of an option. The option {@code key} is sent as {@code field},
+     * because on this page the parameter {@code key} opens a key in the editor.
+     */
     private static String nameOf(ImportOption option) {
         return option == ImportOption.KEY ? "field" : option.word();
     }
 
-    /** Returns the first choices for another file, which keep only the prefix. */
+    /** Returns the initial form for another uploaded file. Only the prefix is carried over. */
     public ImportForm ofFile(String id) {
         return new ImportForm(
                 id,
@@ -88,7 +94,9 @@ public record ImportForm(
                 all ? offered.stream().map(PageImport.Folder::id).toList() : List.of());
     }
 
-    /** Returns null if neither the user nor the page has chosen one. */
+    /**
+     * Returns the prefix; null if the user has not entered one and the page has not suggested one.
+     */
     public @Nullable String prefix() {
         return options.has(ImportOption.PREFIX) ? options.text(ImportOption.PREFIX) : null;
     }
@@ -101,7 +109,10 @@ public record ImportForm(
                 .collect(Collectors.joining());
     }
 
-    /** Whether any option is set beyond the key's fields or number and the prefix. */
+    /**
+     * Whether an advanced option is set, which is any option except the key's fields, the key's
+     * number and the prefix.
+     */
     public boolean readsInOwnWay() {
         return !options.without(ImportOption.KEY)
                 .without(ImportOption.KEY_NUMBER)

@@ -11,13 +11,19 @@ public final class KeyJob {
     /** How a job has ended. */
     public record Result(boolean good, String text) {
 
-        /** Adds what the client says about writes that it has not seen, or that may still win. */
+        /**
+         * Appends the client's warnings: about writes that it may have missed, and about abandoned
+         * writes that may still take effect.
+         */
         Result withWarningsOf(KeyClient client) {
             return new Result(good, (text + " " + client.gaps().warning()).strip())
                     .withWarning(client.warning());
         }
 
-        /** A write that may still win makes the result a bad one. */
+        /**
+         * Appends a warning about a write that may still take effect, and marks the result as
+         * failed. An empty warning changes nothing.
+         */
         Result withWarning(String warning) {
             return warning.isEmpty() ? this : new Result(false, text + " " + warning);
         }
@@ -88,7 +94,7 @@ public final class KeyJob {
         return dismissed;
     }
 
-    /** Takes the result off the list of keys; does nothing while the job runs. */
+    /** Hides the job's result from the page Keys; does nothing while the job runs. */
     public void dismiss() {
         dismissed = result != null;
     }

@@ -39,7 +39,7 @@ public class KeyJobs {
         return jobs.values().stream().filter(job -> !job.dismissed()).toList();
     }
 
-    /** Dismisses the successes that a page has shown, so that only failures and news stay. */
+    /** Dismisses the successful jobs that a page has shown. Failures and unseen results stay. */
     public synchronized void dismissSeen() {
         jobs.values().stream().filter(KeyJob::successSeen).forEach(KeyJob::dismiss);
     }

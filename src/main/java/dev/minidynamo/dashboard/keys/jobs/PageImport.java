@@ -38,7 +38,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Previews and runs the import of an uploaded file, by the same code as the command. */
+/**
+ * Previews and runs the import of an uploaded file. It uses the same code as the command
+ * {@code import}.
+ */
 @Service
 public class PageImport {
 
@@ -48,11 +51,15 @@ public class PageImport {
     /** How long Import waits for the check of a prefix that was typed just before. */
     private static final Duration START_PATIENCE = Duration.ofSeconds(5);
 
-    /** Each check remembers the keys of its file. */
+    /**
+     * The number of files that are checked at a time. Each check keeps the keys of its file in
+     * memory.
+     */
     private static final int MAX_CHECKS = 2;
 
     /**
-     * What the page shows before an import. It has a problem, or a plan, or the check goes on.
+     * What the page shows before an import. It has either a {@code problem} or a {@code plan}; if
+     * both are null, the check of the file is still running.
      *
      * @param form the user's choices, completed by those that the page suggests
      * @param file null if the file cannot be opened with these choices
@@ -64,7 +71,9 @@ public class PageImport {
             @Nullable Plan plan,
             int percent) {}
 
-    /** Why the file cannot be imported with these choices, and which others may help. */
+    /**
+     * Why the file cannot be imported with the current options, and other options that may help.
+     */
     public record Problem(String text, List<ImportQuestion.Answer> answers) {
 
         static Problem of(String sentence, @Nullable Throwable error) {
@@ -101,8 +110,8 @@ public class PageImport {
     /**
      * One folder of the file.
      *
-     * @param label null for the keys of no other row
-     * @param inStore null if the nodes cannot say
+     * @param label the folder's name; null for the row that collects all other keys
+     * @param inStore the number of keys that the store has in this folder; null if it is unknown
      */
     public record Folder(
             String id,
@@ -183,7 +192,10 @@ public class PageImport {
         }
     }
 
-    /** Suggests the place of the records and a prefix. The check finds the key. */
+    /**
+     * Completes the options with the location of the records in the file and a default prefix. The
+     * field to use as the key is found later, by {@link UploadCheck}.
+     */
     private static ImportForm completed(ImportForm form, ImportFile file, String fileName) {
         if (file.isExport()) {
             return form;
@@ -319,7 +331,10 @@ public class PageImport {
                 });
     }
 
-    /** One import. It passes the entries on until the user stops it. */
+    /**
+     * One run of an import. It stores the entries of the file until the file ends or the user stops
+     * it.
+     */
     private final class Run {
 
         private final KeyJob job;

@@ -16,7 +16,7 @@ import java.util.Set;
 @Component
 public class StoreFolderCounts {
 
-    /** Each page is a pass over the index of each node. */
+    /** The most pages of the list that are requested. Each one makes every node scan its index. */
     private static final int MAX_PAGES = 4;
 
     /** A count is {@code certain} if the nodes agree, and are enough for a read. */
@@ -65,7 +65,11 @@ public class StoreFolderCounts {
         return counts;
     }
 
-    /** The list has its folders first, and shows a folder with one key as that key. */
+    /**
+     * Counts the keys in the top-level folders by paging through the list. The list has folders
+     * before keys, so the loop ends at the first key outside any folder. A folder with one key is
+     * listed as that key.
+     */
     private void countTop(Set<String> names, Map<String, Count> counts) {
         KeysAddress address = KeysAddress.ALL_KEYS;
         for (int page = 0; page < MAX_PAGES; page++) {

@@ -26,8 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks a whole uploaded file in the background, finds a key for it, and tries the answers to its
- * questions.
+ * Checks a whole uploaded file in the background. If necessary, it chooses the field to use as the
+ * key. If the file cannot be read with the given options, it tries other options to suggest to the
+ * user.
  */
 final class UploadCheck {
 
@@ -81,7 +82,10 @@ final class UploadCheck {
         }
     }
 
-    /** Whether this is the check of these choices, which may include the key that it has found. */
+    /**
+     * Whether this check is valid for the given input. The input may also name the key field that
+     * this check has found.
+     */
     boolean covers(Input other) {
         return input.equals(other)
                 || (work.state() == Future.State.SUCCESS
@@ -92,7 +96,10 @@ final class UploadCheck {
                                         input.limits)));
     }
 
-    /** An interrupt would close the file, so the pass ends at its next read. */
+    /**
+     * Cancels the check, which ends at its next read. Its thread is not interrupted, because that
+     * would close the file.
+     */
     void cancel() {
         work.cancel(false);
     }
@@ -102,8 +109,8 @@ final class UploadCheck {
     }
 
     /**
-     * Waits for the result, and throws what the pass has thrown. Returns null if it takes longer,
-     * or if a check with other choices has replaced this one.
+     * Waits for the result, and rethrows the exception of a failed check. Returns null if the check
+     * takes longer than {@code patience}, or if a check with other options has replaced it.
      */
     ImportTrials.@Nullable Result await(Duration patience) throws IOException {
         try {

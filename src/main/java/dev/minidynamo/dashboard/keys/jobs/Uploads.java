@@ -30,8 +30,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /**
- * Keeps uploaded files while a page asks the user about them. A file has no name on the disk once
- * it is open, so nothing is left if the process is killed.
+ * Keeps uploaded files while the user chooses the options of an import, or corrects a refused form.
+ * A file has no name on the disk once it is open, so nothing is left if the process is killed.
  */
 @Component
 public class Uploads {
@@ -87,8 +87,8 @@ public class Uploads {
         }
 
         /**
-         * Remembers the folder in which the user has chosen the file: the prefix of its first
-         * preview.
+         * Remembers the folder from which the user has started the import. Only the first call has
+         * an effect.
          */
         public synchronized void noteFolder(@Nullable String prefix) {
             if (folder == null) {
@@ -106,7 +106,8 @@ public class Uploads {
         }
 
         /**
-         * Returns the check of this file with these choices. It replaces one with other choices.
+         * Returns the check of this file for the given input. If the current check is for another
+         * input, cancels it and starts a new one.
          */
         synchronized UploadCheck checkWith(UploadCheck.Input input, Executor threads) {
             if (check != null && check.covers(input)) {
@@ -159,6 +160,8 @@ public class Uploads {
     private final SequencedMap<String, Upload> files = new LinkedHashMap<>();
 
     /**
+     * Creates an instance that drops expired files once a minute.
+     *
      * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
      */
     @Autowired
@@ -169,7 +172,7 @@ public class Uploads {
                         () -> dropOld(System.nanoTime()), Duration.ofMinutes(1));
     }
 
-    /** All files together may be twice as large as one. */
+    /** Limits each file to {@code maxFileBytes}, and all files together to twice that size. */
     Uploads(long maxFileBytes) {
         this.maxFileBytes = maxFileBytes;
     }

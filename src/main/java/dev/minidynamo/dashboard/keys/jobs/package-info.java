@@ -1,6 +1,6 @@
 /**
- * The long work of the page Keys: {@code PageImport} and {@code FolderDeletion}, which {@code
- * KeyJobs} runs in the background.
+ * The long-running jobs of the page Keys: {@code PageImport} and {@code FolderDeletion}, which
+ * {@code KeyJobs} runs in the background.
  */
 @NullMarked
 package dev.minidynamo.dashboard.keys.jobs;

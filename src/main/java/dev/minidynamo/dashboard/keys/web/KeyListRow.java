@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * A folder or a key, as the list shows it.
  *
- * @param open whether this key stands beside the list
+ * @param open whether this key is open beside the list
  * @param expiry empty if the key does not expire
  */
 public record KeyListRow(

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the list of the page Keys shows. It holds every decision, so its template only shows it.
+ * What the list of the page Keys shows. All decisions are made here, so that the template needs no
+ * logic.
  *
  * @param listing null if the list has a {@code problem}
  * @param totalCells empty if the list has no row for its total
@@ -55,7 +56,10 @@ public record KeyListView(
 
     record Table(KeyListView list, List<NodeHead> heads, boolean readOnly) {}
 
-    /** Shows what the counter returns, or the {@link KeysException} that it throws. */
+    /**
+     * Creates the view from the count that {@code counter} returns. If it throws a
+     * {@link KeysException}, the view shows the message instead.
+     */
     static KeyListView of(
             KeysAddress address, Supplier<Count> counter, Moment moment, List<Job> jobs) {
         List<NodeHead> nodes = moment.cluster().heads();
@@ -154,7 +158,7 @@ public record KeyListView(
                 : "No key begins with this prefix.";
     }
 
-    /** Returns the search that may find what this one has not found. */
+    /** Returns the address of a wider search to offer if this one has found nothing, or null. */
     public @Nullable KeysAddress widerSearch() {
         return isFirstPage() ? address.anywhere() : null;
     }
@@ -182,7 +186,10 @@ public record KeyListView(
         return "keys?import" + (address.isFolder() ? "&prefix=" + address.prefix().encoded() : "");
     }
 
-    /** With one of two nodes killed, the writes of the guide would fail. */
+    /**
+     * Whether the page offers its guide. The guide kills a node, so it needs at least three: with
+     * one of two nodes killed, its writes would fail.
+     */
     public boolean offersGuide() {
         return isOfAllKeys() && rooms.size() > 2;
     }

@@ -20,7 +20,7 @@ public record KeyShareCell(
     /**
      * The words and the bar of a cell; a text that does not apply is empty.
      *
-     * @param spoken what a screen reader says instead of a text that is only a sign
+     * @param spoken what a screen reader says instead of a text that is only a symbol
      */
     public record Content(String text, String spoken, @Nullable Bar bar, String remark) {
 

@@ -52,7 +52,10 @@ class KeysDownloadController {
         this.frame = frame;
     }
 
-    /** Sends a value as a file. Its own type is left out, so that no browser shows or runs it. */
+    /**
+     * Sends a value as a file. The response does not use the value's content type, so that no
+     * browser displays or runs it.
+     */
     @GetMapping("/keys/value")
     @Nullable ModelAndView download(HttpServletResponse response) throws IOException {
         KeysAddress address = frame.address();
@@ -112,14 +115,20 @@ class KeysDownloadController {
         return null;
     }
 
-    /** A download has no other place than its name for the members whose writes may be missing. */
+    /**
+     * Returns the file name of an export. It lists the members whose writes may be missing, because
+     * a download has no other place for a warning.
+     */
     private static String exportName(String name, KeyClient client) {
         List<String> unheard = client.gaps().members();
         String whole = unheard.isEmpty() ? name : name + " without " + String.join(" ", unheard);
         return whole.replaceAll("[^\\p{L}\\p{N}]+", "-") + ".jsonl";
     }
 
-    /** Leaves the answer without its end, so that the browser reports the download as failed. */
+    /**
+     * Closes the connection before the response is complete, so that the browser reports the
+     * download as failed.
+     */
     private static void closeConnection(HttpServletRequest exportRequest) {
         ServletContextRequest.getServletContextRequest(exportRequest)
                 .getConnectionMetaData()
@@ -136,7 +145,10 @@ class KeysDownloadController {
         }
     }
 
-    /** Returns what follows the key's last slash. The browser replaces what its system forbids. */
+    /**
+     * Returns the part of the key after its last slash. The browser replaces characters that the
+     * user's file system forbids.
+     */
     private static String fileName(EncodedKey key) {
         String name = new String(key.bytes(), StandardCharsets.UTF_8).replaceAll("/+$", "");
         name = name.substring(name.lastIndexOf('/') + 1).replaceAll("\\p{Cntrl}", "_");

@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Serves the fragments of the page Keys. Its views of imports and jobs have only the health. */
+/**
+ * Serves the live updates of the page Keys. In the views of imports and jobs, only the cluster's
+ * health is updated.
+ */
 @RestController
 class KeysFragmentController {
 

@@ -38,7 +38,10 @@ class KeysGuideController {
         this.frame = frame;
     }
 
-    /** Asks first, unless the table's folder is known to be empty, or the user has agreed. */
+    /**
+     * Imports the sample table. If its folder may already contain keys, the user must confirm this
+     * first.
+     */
     @PostMapping(path = "/keys", params = "guide")
     ModelAndView write(
             @RequestParam String start,

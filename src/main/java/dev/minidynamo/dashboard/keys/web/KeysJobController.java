@@ -31,7 +31,8 @@ import org.springframework.web.servlet.ModelAndView;
 import java.io.IOException;
 
 /**
- * Serves the long work of the page Keys: an import, the deletion of a folder, and their progress.
+ * Serves the long-running jobs of the page Keys: an import, the deletion of a folder, and their
+ * progress.
  */
 @Controller
 class KeysJobController {
@@ -82,8 +83,8 @@ class KeysJobController {
     }
 
     /**
-     * Takes a whole file or the generated table, or starts the import; see {@link
-     * PageImport#start}.
+     * Accepts an uploaded file, generates the sample table, or starts the import, depending on the
+     * fields of the form; see {@link PageImport#start}.
      */
     @PostMapping(path = "/keys", params = "import")
     ModelAndView submitImport(
@@ -135,8 +136,8 @@ class KeysJobController {
     }
 
     /**
-     * Deletes the {@code count} keys that the question has named, the last written at {@code
-     * newest}.
+     * Starts to delete a folder. {@code count} is the number of keys that the user has confirmed,
+     * and {@code newest} is the time of their newest write. Keys with a later write are kept.
      */
     @PostMapping(path = "/keys", params = "deleteFolder")
     ModelAndView deleteFolder(

@@ -95,7 +95,7 @@ class KeysPageController {
         }
     }
 
-    /** In earlier releases, the list was a part of the live page. */
+    /** Redirects the address that the list had in earlier releases, as a part of the page Live. */
     @GetMapping(path = "/", params = "prefix")
     ModelAndView formerList() {
         return KeysPageFrame.redirect(frame.address().toString());
@@ -119,7 +119,7 @@ class KeysPageController {
                 .addObject("copies", copiesOf(frame.address().key(), seen, moment));
     }
 
-    /** Takes the result of an import or a deletion off the list, for all visitors. */
+    /** Hides the result of an import or a deletion, for all visitors. */
     @PostMapping("/keys/dismiss")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void dismiss(@RequestParam("job") String id) {
@@ -135,7 +135,10 @@ class KeysPageController {
         return KeysPageFrame.redirect("../" + frame.address());
     }
 
-    /** {@code keptFile} is the id of the file that came with this form when it was refused. */
+    /**
+     * Saves or deletes a key. If an earlier submission of this form was refused, {@code keptFile}
+     * is the id of the file that was uploaded with it.
+     */
     @PostMapping("/keys")
     ModelAndView change(
             ValueForm form,
@@ -200,7 +203,8 @@ class KeysPageController {
                 yield frame.done(opened.toString(), true, done.text());
             }
             case Outdated outdated -> showCurrent(opened, stored.key(), form, outdated);
-            // A conflict shows the stored value, so a new key is opened for it.
+            // A conflict shows the stored value, so the key is opened even if the form was for a
+            // new key.
             case Refusal refusal ->
                     refused(
                             refusal.kind() == Refusal.Kind.CONFLICT ? opened : address,
@@ -217,7 +221,10 @@ class KeysPageController {
         };
     }
 
-    /** Shows the value that has made a condition false. The next condition expects this value. */
+    /**
+     * Shows the current value after a conditional write has failed. If the user sends the form
+     * again, its condition expects this value.
+     */
     private ModelAndView showCurrent(
             KeysAddress address, EncodedKey key, ValueForm form, Outdated outdated) {
         StoredKey current = editor.readFor(form, key);

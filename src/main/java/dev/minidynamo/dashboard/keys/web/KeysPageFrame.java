@@ -49,7 +49,7 @@ class KeysPageFrame {
         return view(template, moment());
     }
 
-    /** Returns a view with what all templates of the page may use. */
+    /** Returns a view with the model attributes that all templates of the page share. */
     ModelAndView view(String template, Moment moment) {
         return new ModelAndView(template)
                 .addObject("readOnly", settings.readOnly())
@@ -73,7 +73,7 @@ class KeysPageFrame {
         return redirect(target);
     }
 
-    /** Makes the next page tick the editor's condition again. */
+    /** Keeps the editor's checkbox for a conditional write ticked after the redirect. */
     void keepCondition() {
         RequestContextUtils.getOutputFlashMap(request).put("keepsCondition", true);
     }

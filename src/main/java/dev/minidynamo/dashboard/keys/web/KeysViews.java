@@ -14,7 +14,10 @@ import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Asks the nodes for the parts of the page Keys that change by themselves. */
+/**
+ * Builds the parts of the page Keys that are updated live: the list, and the copies of the open
+ * key.
+ */
 @Component
 class KeysViews {
 
