@@ -98,7 +98,9 @@ public final class ChartSeries {
             known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
                 previousReports.remove(
-                        id); // otherwise its next rate would be averaged over the pause
+                        // Otherwise the node's next request rate would be averaged over the whole
+                        // outage.
+                        id);
             } else if (node.answering()) {
                 NodeReport previous = previousReports.put(id, now);
                 if (previous != null && isLater(now, previous)) {
@@ -156,7 +158,10 @@ public final class ChartSeries {
         };
     }
 
-    /** Keeps the mark of each state that lasts into the last five minutes. */
+    /**
+     * Removes the marks that are older than five minutes, except a mark whose fault lasted into the
+     * time that the charts show.
+     */
     private void removeOldMarks(long nowMillis) {
         Set<String> superseded = new HashSet<>();
         for (Mark mark : List.copyOf(marks).reversed()) {

@@ -22,14 +22,20 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return text(hints(DisplayFormat.count(snapshot.hints(), "hint")) + contentOfHints());
     }
 
-    /** Explains why there are more hints than keys: several nodes keep a hint of the same key. */
+    /**
+     * Returns the number of keys, such as " (5 keys)", if there are more hints than keys. This
+     * happens if several nodes keep a hint of the same key.
+     */
     private String contentOfHints() {
         long hints = snapshot.hints();
         long keys = snapshot.copies().keysOfHints(hints, _ -> true);
         return keys < hints ? " (" + DisplayFormat.count(keys, "key") + ")" : "";
     }
 
-    /** Leaves out the number of hints, for a page whose bars count the missed writes. */
+    /**
+     * Returns the headline without the number of hints. It is for the page Keys, whose bars already
+     * show the missed writes.
+     */
     String textBesideBars() {
         return text(hints("hints"));
     }
@@ -232,7 +238,10 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         return DisplayFormat.list(keepers) + keep + count + " for " + targets.getFirst();
     }
 
-    /** Describes a node that has just started, if that is the last news. */
+    /**
+     * Describes the restart of a node, if that is the latest thing that has happened in the
+     * cluster.
+     */
     private Optional<String> describeRestart() {
         return snapshot.nodes().stream()
                 .filter(node -> node.hasJustRecovered() && isLastNews(node))

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state of the cluster as a list of facts, which All controls shows below the {@link
- * ClusterHeadline}.
+ * The state of the cluster as a list of facts. The page shows it below the {@link ClusterHeadline}
+ * if "All controls" is on.
  */
 public record ClusterHealthFacts(ClusterSnapshot snapshot) {
 
@@ -24,8 +24,8 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Returns what the first node reports whose {@code nodes.json} the cluster does not follow, or
-     * an empty text.
+     * Returns how a node's {@code nodes.json} differs from the ring, as reported by the first node
+     * with such a difference; empty if there is none.
      */
     String nodesFileDifference() {
         return snapshot.running()
@@ -147,8 +147,8 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Returns a phrase such as " until n4 has caught up" if the cluster can lose more nodes after
-     * that, or else an empty text.
+     * Returns a phrase such as " until n4 has caught up" if the cluster will tolerate more failures
+     * once the nodes have caught up. Otherwise returns an empty text.
      */
     private String until() {
         List<String> catchingUp = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();

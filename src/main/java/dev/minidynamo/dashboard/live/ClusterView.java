@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What all pages show of one snapshot. It holds every decision, so templates only show it.
+ * What all pages show of one snapshot. All decisions are made here, so that the templates need no
+ * logic.
  *
- * @param page changes with the members, their ring, and the default mode
+ * @param page a fingerprint that changes whenever the members, the ring or the default mode change
  * @param divide null unless the ring shows a split as a line
  */
 public record ClusterView(

@@ -30,9 +30,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Sends updates to every open page: first the whole state, then only changes. The fragments of a
- * page that a sample has changed are part of the sample's message, so the page shows them in one
- * step.
+ * Sends updates to every open page: first the whole state, then only changes. Each poll of the
+ * nodes results in one message, which also has all fragments of the page that have changed, so the
+ * page shows them in one step.
  *
  * <p>Each page has a bounded queue and its own thread, so that a slow page does not delay others.
  * If a page falls behind, its queue is replaced by the whole state. The page stays connected, so it
@@ -89,9 +89,9 @@ public final class EventStreamHub {
     }
 
     /**
-     * Tells programs that read the stream that something has changed, such as {@code
-     * scenario/handoff}. The event {@code changed} and the field {@code parts} are released; pages
-     * use neither.
+     * Tells programs that read the stream that something has changed, such as
+     * {@code scenario/handoff}. The event {@code changed} and the field {@code parts} are kept
+     * because they belong to the released API; the pages use neither.
      */
     public synchronized void announceChange(String subject) {
         partVersions.put(subject, ++lastVersion);
@@ -243,7 +243,10 @@ public final class EventStreamHub {
             }
         }
 
-        /** Adds the fragments that have changed. A page that is behind gets only the newest. */
+        /**
+         * Returns the body of a message with the fragments that have changed. If a newer update is
+         * already queued, the fragments are left to that update.
+         */
         private Object bodyOf(Message message) {
             if (view == null || message.moment == null) {
                 return message.body;

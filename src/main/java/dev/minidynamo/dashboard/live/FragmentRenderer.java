@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Renders each fragment once, however many pages show it, and for however many samples. */
+/**
+ * Renders fragments and caches their HTML. A fragment that has not changed is rendered only once,
+ * however many pages show it.
+ */
 @Component
 public final class FragmentRenderer {
 
@@ -39,7 +42,7 @@ public final class FragmentRenderer {
 
     private String render(Fragment fragment) {
         Context context = new Context(Locale.ROOT, Fragment.variablesOf(List.of(fragment)));
-        // Each rendering needs its own, because Thymeleaf changes it.
+        // Each rendering needs its own evaluation context, because Thymeleaf modifies it.
         ThymeleafEvaluationContext expressions = new ThymeleafEvaluationContext(beans, null);
         context.setVariable(
                 ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,

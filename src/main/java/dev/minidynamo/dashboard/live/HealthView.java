@@ -5,8 +5,9 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 /**
  * What the pages say of the whole cluster.
  *
- * @param headlineBesideBars omits the estimated progress, because the page Keys shows the exact one
- * @param announcement changes rarely, for screen readers
+ * @param headlineBesideBars the headline without the number of hints, for the page Keys, whose bars
+ *     show the missed writes
+ * @param announcement a summary for screen readers, without the figures that change every second
  * @param nodesFile how {@code nodes.json} differs from the ring; usually empty
  * @param faults the number of faults that <i>Heal all</i> would end; empty if there are none
  */

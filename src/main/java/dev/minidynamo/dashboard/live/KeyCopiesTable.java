@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * The table "What each node has" of one page, and the key that its ring shows.
  *
  * @param shown the row that the ring shows; null if there is no row
- * @param example where a key would go, if there is no row; otherwise null
+ * @param example an example key that the ring shows if there is no row; otherwise null
  * @param more says how many other keys have a value; empty if none is known
  * @param unconfirmed explains the keys whose newest write has too few copies; usually empty
  */
@@ -50,13 +50,21 @@ public record KeyCopiesTable(
     /** Writes are frequent, so each is highlighted only briefly. */
     private static final long WRITTEN_MILLIS = 1_500;
 
-    /** A repair is named for long enough that a speaker can point to it. */
+    /**
+     * How long a cell names the repair that changed it; long enough for a speaker to point to it.
+     */
     private static final long REPAIRED_MILLIS = 8_000;
 
-    /** Spans several updates of the page, so that a delivery is not missed. */
+    /**
+     * How long a {@link Delivery} is offered to the page. It spans several updates, so that the
+     * page does not miss it.
+     */
     private static final long DELIVERY_MILLIS = 2_500;
 
-    /** The time for which the ring prefers a key that a client has written to the traffic. */
+    /**
+     * How long after a client's write the ring shows that key rather than a key of the traffic
+     * generator.
+     */
     private static final long FOLLOWED_MILLIS = 10_000;
 
     /** The first key of the README. */
@@ -65,7 +73,10 @@ public record KeyCopiesTable(
     /** One key, with its place on the ring and the way from there to its owners. */
     public record KeyRow(EncodedKey key, String label, RingWalk walk, List<CopyCell> cells) {
 
-        /** Returns the label in the parts between which a line may break. A long number is one. */
+        /**
+         * Splits the label into the parts between which a line may break. A long number is a part
+         * of its own.
+         */
         public List<String> labelParts() {
             return List.of(label.split("(?<=[/:…])|(?<!\\d)(?=\\d{5})|(?<=\\d{5})(?!\\d)"));
         }
@@ -90,7 +101,8 @@ public record KeyCopiesTable(
             List<HintTag> hints) {
 
         /**
-         * Returns the hints, of which those with the same values are one tag with several targets.
+         * Returns the hints, combining those with the same values into one tag with several
+         * targets.
          */
         public List<HintTag> joinedHints() {
             Map<HintTag, List<String>> targets = new LinkedHashMap<>();
@@ -241,7 +253,10 @@ public record KeyCopiesTable(
         return keys.isEmpty() ? null : mostActive(snapshot, keys);
     }
 
-    /** Says why a node that refuses writes has a newer value than the others. */
+    /**
+     * Returns a sentence about the keys whose newest write is on fewer than W nodes, all of which
+     * refuse writes. It explains why these nodes have a newer value than the others.
+     */
     private static String unconfirmed(ClusterSnapshot snapshot, List<KeyCopyComparison> rows) {
         List<String> keys =
                 rows.stream()
@@ -268,7 +283,10 @@ public record KeyCopiesTable(
                 && snapshot.availability().refusingWrites().containsAll(holders);
     }
 
-    /** The number is a lower bound, unless each node has every key or the total is exact. */
+    /**
+     * Returns a text such as "12 more keys" for the keys without a row. The number is a lower
+     * bound, unless every node has every key or {@link KeyTotal} is exact.
+     */
     private static String more(
             ClusterSnapshot snapshot, List<KeyCopyComparison> rows, long totalKeys) {
         Set<Key> shown = rows.stream().map(KeyCopyComparison::key).collect(Collectors.toSet());
@@ -297,15 +315,17 @@ public record KeyCopiesTable(
                                 Collectors.partitioningBy(
                                         state -> shown.contains(Key.of(state.key())),
                                         Collectors.counting()));
-        // The node's count of its keys is from a slightly different moment than its copies.
+        // A complete report is counted directly, because the node's count of its keys is from a
+        // slightly different moment than its copies.
         return report != null && report.complete()
                 ? aliveByShown.getOrDefault(false, 0L)
                 : node.report().store().liveKeys() - aliveByShown.getOrDefault(true, 0L);
     }
 
     /**
-     * Chooses the key for the ring. A key of another client comes first while it has hints or has
-     * just been written. Otherwise the ring follows the traffic, whose keys show every fault.
+     * Chooses the key that the ring shows. A key that a client has just written, or that has hints,
+     * comes first. Otherwise the ring follows a key of the traffic generator, because these keys
+     * are written constantly and so show the effect of every fault.
      */
     private static Key mostActive(ClusterSnapshot snapshot, List<KeyCopyComparison> keys) {
         List<KeyCopyComparison> traffic =
@@ -372,9 +392,9 @@ public record KeyCopiesTable(
     }
 
     /**
-     * Every node that is not an owner is one of the key's fallbacks, but the word appears only
-     * while it keeps a hint. The hint does not tell whether the node has stood in for an owner, or
-     * has coordinated a strict write.
+     * Returns the note for a node that does not own the key. Every such node is one of the key's
+     * fallbacks, but the note says "fallback" only while the node keeps a hint. The hint does not
+     * tell whether the node has stood in for an owner, or has coordinated a strict write.
      */
     private static String noteOfOtherNode(Holding holding) {
         return holding.hints().isEmpty() ? "not an owner" : "fallback";

@@ -13,7 +13,7 @@ public final class KeyLabels {
     /** The number of characters that fit into two lines of the table's first column. */
     static final int MAX_LENGTH = 26;
 
-    /** The number of characters that are kept at the beginning, and around each difference. */
+    /** The number of characters that are kept at the beginning of a key. */
     private static final int HEAD = 8;
 
     /** A few characters on each side of a difference let a reader find it in the key. */
@@ -24,9 +24,10 @@ public final class KeyLabels {
     private KeyLabels() {}
 
     /**
-     * Returns a key with its middle left out. If another one of {@code keys} would look the same,
-     * returns its beginning and the places at which these keys differ. The key of a scenario loses
-     * the prefix of its run, unless another key would then look the same.
+     * Returns the label of a key. A long key is shortened in the middle. If another of {@code keys}
+     * would then have the same label, the label keeps the beginning and the places where these keys
+     * differ. The key of a scenario is shown without the prefix of its run, unless another key
+     * would then look the same.
      */
     public static String of(String key, List<String> keys) {
         return shortened(

@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A lower bound for the keys of the cluster, which falls only if keys are deleted or expire. No
- * node's own count will do, because each gives keys away when another one joins. While every key is
- * on its N owners and nowhere else, the bound is the exact number.
+ * A lower bound for the number of keys in the cluster, which falls only if keys are deleted or
+ * expire. The count of a single node is not enough, because each node gives keys away when another
+ * one joins. While every key is on its N owners and nowhere else, the bound is the exact number.
  */
 final class KeyTotal {
 
@@ -23,7 +23,8 @@ final class KeyTotal {
         for (NodeSnapshot node : snapshot.nodes()) {
             StoreStatus store = node.report().store();
             copies += store.liveKeys();
-            // A node that catches up also gets old tombstones.
+            // New tombstones lower the bound. A node that is catching up is skipped, because it
+            // also receives old tombstones.
             if (node.answering() && !snapshot.isCatchingUp(node)) {
                 long now = store.tombstones() + store.expired();
                 dead.put(node.id(), now);
@@ -51,7 +52,9 @@ final class KeyTotal {
                 && runningCopies(snapshot) >= snapshot.keys() * snapshot.config().n();
     }
 
-    /** Whether no key has more than N copies, as it has while it moves to another owner. */
+    /**
+     * Whether no key is moving to another owner. A key that is moving can have more than N copies.
+     */
     private static boolean isRingAtRest(ClusterSnapshot snapshot) {
         return snapshot.ring().members().staying().size() == snapshot.nodes().size()
                 && snapshot.running()

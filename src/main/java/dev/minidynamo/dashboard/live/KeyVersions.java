@@ -33,8 +33,8 @@ public record KeyVersions(EncodedKey key, String token, int partition, List<Row>
      *
      * @param place its place in the preference list, from 1, or "fallback"
      * @param answer newest, stale, missing, unreadable, refused, unreachable or unknown
-     * @param size that of its values, or "deleted" or "expired"; empty without a version
-     * @param version null if it has no copy, or does not say so
+     * @param size the size of its values, or "deleted" or "expired"; empty without a version
+     * @param version null if it has no copy, or has not reported it
      * @param siblings empty unless the key keeps concurrent values
      */
     public record Row(

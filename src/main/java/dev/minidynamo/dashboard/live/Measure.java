@@ -11,10 +11,10 @@ public record Measure(String value, String label, String explanation, Weight wei
 
     /** How prominently a figure is shown. */
     public enum Weight {
-        /** Only with "All controls". */
+        /** Shown only if "All controls" is on. */
         MINOR,
         USUAL,
-        /** It belongs to a fault or to the recovery from it. */
+        /** Highlighted, because the figure is about a fault or the recovery from it. */
         NOTABLE
     }
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record NodeFigures(
         String node, boolean stale, String state, String hintCount, Map<Figure, String> texts) {
 
-    /** The figures with a label are the rows of the table. */
+    /** The kinds of figures. Each one with a label is a row of the table. */
     public enum Figure {
         KEYS("keys", "Keys", "keys with a value on this node"),
         TOMBSTONES("tombstones", "Tombstones", "markers of deleted keys"),

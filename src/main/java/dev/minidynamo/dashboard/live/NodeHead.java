@@ -16,11 +16,13 @@ import java.util.Optional;
  *
  * @param place its disc and its arcs on the ring
  * @param word its condition, or the action in progress, such as "killing…"
- * @param detailBesideBars omits the estimated progress, because the page Keys shows the exact one
+ * @param detailBesideBars the detail without the estimated progress, for the page Keys, whose bars
+ *     show the exact progress
  * @param asOf the age of its last report, if it does not answer
  * @param side its side of a split, from 1; otherwise 0
- * @param divided whether its column is the first of another side
- * @param awaited the dashes for the arcs whose data it has not got yet
+ * @param divided whether its column follows that of a node on another side of the split
+ * @param awaited the SVG dash pattern that marks the arcs of the ring whose data it has not
+ *     received yet
  */
 public record NodeHead(
         RingGeometry.Node place,
@@ -37,7 +39,7 @@ public record NodeHead(
         Controls controls) {
 
     /**
-     * Which buttons can act.
+     * Which buttons are enabled.
      *
      * @param stopsWrites whether no write would succeed without this node
      */

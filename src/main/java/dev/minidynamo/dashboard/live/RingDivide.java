@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 public record RingDivide(NetworkSplit split, String path, RingGeometry.Point label) {
 
-    /** Just inside the stripes. */
+    /** The distance from the centre at which the line ends, just inside the ring. */
     private static final double END_RADIUS = 296;
 
     private static final double LABEL_RADIUS = 250;

@@ -21,7 +21,7 @@ public final class RingFragments {
 
     record Discs(List<NodeHead> heads, RingGeometry ring) {}
 
-    /** {@code first} is the node of the stripe in which the key lies. */
+    /** The key on the ring. {@code first} is the node on whose arc the key lies. */
     record KeyOnRing(KeyRow drawn, NodeHead first, List<Delivery> deliveries, RingGeometry ring) {}
 
     record Walk(KeyRow drawn, RingGeometry ring) {}

@@ -54,18 +54,24 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
             return DisplayFormat.shortened(id, 8);
         }
 
-        /** Whether its hints stand above its disc, because the stripes are below it. */
+        /**
+         * Whether the node is in the lower half of the picture. Its hints are then drawn above its
+         * disc, because the ring passes below it.
+         */
         public boolean isLow() {
             return y > CENTRE + 1;
         }
 
-        /** Returns how far its hints move sideways, away from the stripes. */
+        /** Returns how far the node's hints are shifted toward the centre, away from the ring. */
         public long inward() {
             return Math.round((CENTRE - x) / 8);
         }
     }
 
-    /** The link between two nodes. That between opposite nodes bends around the client. */
+    /**
+     * The link between two nodes. A link between opposite nodes bends around the client in the
+     * centre.
+     */
     public record Line(Node a, Node b) {
 
         /** The distance from the centre at which a bent link passes, as a share of its length. */

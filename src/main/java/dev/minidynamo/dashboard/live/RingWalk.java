@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The way on the ring from a key to its last owner (Dynamo, SOSP 2007, §4.3). Angles are in
- * degrees, clockwise from twelve o'clock.
+ * The walk along the ring from a key to its last owner (Dynamo, SOSP 2007, §4.3). A stripe is the
+ * arc of one virtual node in the picture. Angles are in degrees, clockwise from twelve o'clock.
  *
  * @param angle the place of the key's mark. It is a little before the key if the mark would hide
  *     the rest of the first stripe
@@ -22,14 +22,17 @@ import java.util.Set;
  */
 public record RingWalk(double angle, double firstLength, double length, List<Stripe> stripes) {
 
-    /** Half of the mark's width, and a few pixels of the first stripe even on a small ring. */
+    /**
+     * The smallest {@code firstLength}, in degrees. It covers half of the mark's width, and leaves
+     * a few pixels of the first stripe visible even on a small ring.
+     */
     static final double MIN_FIRST_LENGTH = 2;
 
     /**
      * One virtual node.
      *
-     * @param place its node's place in the preference list, from 1; 0 if the walk passes it,
-     *     because it has met this node or its zone before
+     * @param place its node's place in the preference list, from 1; 0 if the walk skips it, because
+     *     the same node or zone came earlier
      */
     public record Stripe(String node, int place) {}
 

@@ -36,8 +36,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A load that people can follow: twice a second, it reads one of a few keys and writes the next
- * word into it. Each key goes through its own node, so that only one node keeps a hint for it.
+ * Generates traffic that is slow enough to watch: twice a second, it reads one of a few keys and
+ * writes the next word into it. Each key is always sent to the same coordinator, so that only one
+ * node keeps a hint for it.
  *
  * <p>Its values have a content type of their own. If the read finds another client's value, the
  * traffic leaves the key alone and continues with another name, such as {@code traffic/tea-2}.
@@ -169,7 +170,10 @@ public final class TrafficGenerator {
     /** A run of the traffic, from switching it on to switching it off. */
     private final class Run {
 
-        /** The number in the name of a subject's key, if other clients use the names before. */
+        /**
+         * The current suffix of each subject's key, such as 2 for {@code tea-2}. It increases
+         * whenever another client has written to the key.
+         */
         private final Map<Subject, Integer> numbers = new ConcurrentHashMap<>();
 
         /** The subjects whose last turn has failed. */
@@ -187,7 +191,10 @@ public final class TrafficGenerator {
             return good + " succeeded, " + DisplayFormat.number(failed.get()) + " failed";
         }
 
-        /** Failures are over once every key that had one has been read and written again. */
+        /**
+         * Returns "ok", "failing" or "recovered". The traffic has recovered once every key with a
+         * failed request has been read and written again.
+         */
         String state() {
             if (failed.get() == 0) {
                 return "ok";
@@ -272,7 +279,10 @@ public final class TrafficGenerator {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Skips the words that nodes have now, because an old copy would then look like a new one. */
+    /**
+     * Chooses the next value of a key. Skips the words that some node still has, because its old
+     * copy would then look current.
+     */
     private String nextWord(String key, Subject subject, int round) {
         ClusterSnapshot snapshot = poller.snapshot();
         List<String> words = new ArrayList<>(subject.words);

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.live;
 /**
  * The switch <i>Traffic</i>, and the counts of its last run.
  *
- * @param counts both counts in words; empty before the first run
+ * @param counts a text such as "12 succeeded, 0 failed"; empty before the first run
  * @param state decides the colour of the failures
  * @param failure the reason for the last failure, or an empty text
  */

@@ -22,19 +22,22 @@ import java.util.stream.Collectors;
  */
 public record ValueLabel(String text, boolean literal) {
 
-    /** Keeps a full cart from stretching its row. */
+    /** The most siblings that are shown, so that a full cart does not stretch its row. */
     static final int MAX_VALUES = 4;
 
     /** The number of characters that a tag of the table shows on any screen. */
     private static final int FITTING_CHARACTERS = 12;
 
-    /** A field of JSON with a text, which may be cut off, or with a number or a word. */
+    /**
+     * Matches a JSON field and captures its value: a string, which may be cut off, or a number or a
+     * literal such as {@code true}.
+     */
     private static final Pattern JSON_FIELD =
             Pattern.compile("\"[^\"]*\" *: *(?:\"((?:[^\"\\\\…]|\\\\.)+)|([\\w.+-]+))");
 
     /**
-     * Returns the text for a narrow place. Records in JSON all begin with the same name of a field,
-     * so they are shown by their first values, as in <code>{CH, CHE …}</code>.
+     * Returns the text for a narrow place. JSON objects of one kind all begin with the same field
+     * name, so only their first values are shown, as in <code>{CH, CHE …}</code>.
      */
     public String brief() {
         if (!text.startsWith("{") || text.length() <= FITTING_CHARACTERS) {

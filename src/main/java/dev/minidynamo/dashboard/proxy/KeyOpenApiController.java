@@ -19,7 +19,8 @@ class KeyOpenApiController extends AbstractOpenApiController {
         if (description.get("paths") instanceof Map<?, ?> paths) {
             paths.keySet().removeIf(path -> !path.toString().startsWith("/kv"));
         }
-        description.remove("tags"); // those of the other paths would be empty sections
+        // The tags of the removed paths would appear as empty sections.
+        description.remove("tags");
         // Relative to /v3/api-docs, because the dashboard may run below a path.
         description.put("servers", List.of(Map.of("url", "..")));
     }

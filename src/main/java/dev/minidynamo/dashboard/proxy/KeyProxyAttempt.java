@@ -29,18 +29,24 @@ import java.util.stream.Stream;
 /** A client's request for {@code /kv} in the form in which the dashboard sends it to one node. */
 final class KeyProxyAttempt extends Request.Wrapper {
     /**
-     * The time that a node gets beyond the {@code timeout} of a request. With the answer of the
-     * next node, a silent one then costs less than a second more than this timeout.
+     * The time that a node gets beyond the {@code timeout} of a request. It is short enough that,
+     * if a node stays silent, the next node's answer still arrives less than a second after this
+     * timeout.
      */
     private static final long GRACE_MILLIS = 800;
 
-    /** Each step of a list has the whole {@code timeout}. */
+    /**
+     * A node lists keys in up to this many steps, each of which may take the whole {@code timeout}.
+     */
     private static final int STEPS_OF_A_LIST = 3;
 
     /** A value is sent in parts, so that a slow link shows progress and does not seem silent. */
     private static final int PART_BYTES = 64 << 10;
 
-    /** What Jetty's server accepts in a path or query, but its client does not. */
+    /**
+     * Matches the characters that Jetty's server accepts in a path or query, but its client does
+     * not.
+     */
     private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
     private static final Pattern WAIT = Pattern.compile("(?<=^|&)wait=[^&]*");
@@ -82,8 +88,9 @@ final class KeyProxyAttempt extends Request.Wrapper {
     }
 
     /**
-     * Removes the headers that are meant for the dashboard. Jetty would also remove each header
-     * that {@code Connection} names, such as {@code Origin}, and the node could not check it.
+     * Removes the headers that are meant for the dashboard. This includes {@code Connection}:
+     * otherwise Jetty would remove each header named in it, such as {@code Origin}, and the node
+     * could not check that header.
      */
     private static HttpFields forNode(Request request, HttpFields original) {
         HttpFields.Mutable headers =
@@ -95,8 +102,9 @@ final class KeyProxyAttempt extends Request.Wrapper {
                                 HttpHeader.COOKIE,
                                 HttpHeader.EXPECT));
         String origin = original.get(HttpHeader.ORIGIN);
-        // A node would take the dashboard's own origin for that of another site. For an
-        // origin that the dashboard allows, it would add CORS headers a second time.
+        // Origin is removed if the dashboard has accepted it. A node would mistake the dashboard's
+        // own origin for another site, and would add CORS headers a second time for an allowed
+        // origin.
         if (origin != null
                 && (KeyOriginsHandler.hasAllowed(request)
                         || HostAndOriginCheck.isSameOrigin(

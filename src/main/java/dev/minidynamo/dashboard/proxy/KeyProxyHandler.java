@@ -45,23 +45,27 @@ import java.util.function.Supplier;
 
 /**
  * Passes requests for {@code /kv} on to a node, which checks their token, origin and size. The
- * response is streamed, so no thread and little memory wait for a client.
+ * response is streamed, so a slow client ties up no thread and little memory.
  *
- * <p>If a node does not answer, the next one is asked, unless that could repeat a request that is
- * not safe. A request that waits for a change also moves on when its node is known to have failed.
+ * <p>If a node does not answer, the next one is asked, unless that could repeat a write. A request
+ * that waits for a change (long polling) is also moved to another node when its node is known to
+ * have failed.
  *
  * <p>The value of a write is read completely first, so that it can be sent to another node. Because
  * this is Jetty's proxy, servlet filters do not see these requests. A write to a very slow node
  * gets 502.
  */
 public final class KeyProxyHandler extends ProxyHandler {
-    /** The limit for each node. As many requests again may wait for one of these connections. */
+    /**
+     * The most connections to each node. The same number of requests may queue for a free
+     * connection.
+     */
     static final int MAX_CONNECTIONS = 256;
 
     /** The limit for requests that wait for a change. They have connections of their own. */
     static final int MAX_WAITING = 512;
 
-    /** Gives these requests another pool of connections to each node. */
+    /** The tag that gives waiting requests a separate pool of connections to each node. */
     private static final String WAITING_TAG = "waiting";
 
     /**
@@ -73,18 +77,26 @@ public final class KeyProxyHandler extends ProxyHandler {
     /** Marks the further writes of a busy key, and gives them another pool of connections. */
     private static final String BUSY_TAG = "busy";
 
-    /** More than the headers of a request or response that a node's default settings allow. */
+    /**
+     * The limit for the headers of a request or response. It is higher than a node's default limit.
+     */
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
     /** Short, because another node can take a request that has not been sent. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Longer than any request, and shorter than the time after which a node closes it. */
+    /**
+     * The idle timeout of a connection to a node. It is longer than any request, and shorter than
+     * the node's own idle timeout.
+     */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final String RESOURCE_POLICY = "Cross-Origin-Resource-Policy";
 
-    /** A stored page must not act with the origin of the dashboard, or be used by other sites. */
+    /**
+     * These headers keep an HTML page that is stored as a value from running with the dashboard's
+     * origin, and keep other sites from embedding values.
+     */
     private static final HttpFields SECURITY_HEADERS =
             HttpFields.build()
                     .add("Content-Security-Policy", "sandbox")
@@ -112,6 +124,8 @@ public final class KeyProxyHandler extends ProxyHandler {
     private volatile boolean closing;
 
     /**
+     * Creates the proxy.
+     *
      * @param nodes returns the nodes to ask, in order
      * @param readTimeout the time that a client has to read a response
      */
@@ -174,7 +188,7 @@ public final class KeyProxyHandler extends ProxyHandler {
                         .with("title", "Read-only");
             }
             access.checkRequestForKeys(original);
-            // Jetty's client would send put as PUT.
+            // Checked here, because Jetty's client would turn a method such as "put" into "PUT".
             KeyRoute.checkMethod(original);
             List<NodeProcessView> candidates = nodes.get();
             if (candidates.isEmpty()) {
@@ -218,7 +232,8 @@ public final class KeyProxyHandler extends ProxyHandler {
     }
 
     /**
-     * Answers the requests that wait, which would otherwise delay the shutdown and then be cut off.
+     * Ends the long-polling requests with an error response. They would otherwise delay the
+     * shutdown, and then be cut off.
      */
     @EventListener(ContextClosedEvent.class)
     void endWaitingRequests() {
@@ -229,9 +244,9 @@ public final class KeyProxyHandler extends ProxyHandler {
     }
 
     /**
-     * Moves each waiting request to another node if its own node would get no new request. A paused
-     * node would hold the request until the wait is over, and a node that is cut off hears of no
-     * change.
+     * Moves each waiting request to another node if its own node is no longer among those that get
+     * requests. A paused node would hold the request until the wait is over, and a node that is cut
+     * off hears of no change.
      */
     public void moveWaitingRequestsFromFailedNodes() {
         List<String> usable = nodes.get().stream().map(NodeProcessView::address).toList();
@@ -247,8 +262,8 @@ public final class KeyProxyHandler extends ProxyHandler {
     }
 
     /**
-     * Pages of allowed origins may embed a value, but not by means of the password that the browser
-     * has saved for the dashboard.
+     * Adds the security headers. Pages of allowed origins may embed a value, unless the dashboard
+     * needs a secret: the browser would then send its saved password on behalf of these pages.
      */
     private void addSecurityHeaders(Request request, Response response) {
         HttpFields.Mutable headers = response.getHeaders().add(SECURITY_HEADERS);
@@ -287,7 +302,10 @@ public final class KeyProxyHandler extends ProxyHandler {
         return toNode;
     }
 
-    /** A dashboard that has asked for the secret sends the API token in its place. */
+    /**
+     * If the dashboard requires the secret, replaces the client's {@code Authorization} header by
+     * the nodes' API token.
+     */
     @Override
     protected void addProxyHeaders(Request request, org.eclipse.jetty.client.Request toNode) {
         addViaHeader(request, toNode);
@@ -337,7 +355,8 @@ public final class KeyProxyHandler extends ProxyHandler {
             Callback callback,
             Throwable failure) {
         if (response.isCommitted()) {
-            // Closes the connection, so that the client does not take a part for the whole.
+            // Closes the connection, so that the client does not mistake the partial response for a
+            // complete one.
             callback.failed(new Request.Handler.AbortException(failure));
             return;
         }
@@ -413,7 +432,10 @@ public final class KeyProxyHandler extends ProxyHandler {
                     });
         }
 
-        /** A 304 stays without a Content-Length, which Jetty would add to a last write. */
+        /**
+         * Ends the response. For a 304, the write is not marked as the last one, because Jetty
+         * would then add a {@code Content-Length}.
+         */
         @Override
         public void onSuccess(org.eclipse.jetty.client.Response fromNode) {
             toClient.write(
@@ -422,7 +444,10 @@ public final class KeyProxyHandler extends ProxyHandler {
                     this);
         }
 
-        /** A node may refuse a value before it has read it. Then only the request has failed. */
+        /**
+         * Passes on a complete response even if sending the request has failed. This happens when a
+         * node refuses a value before it has read all of it.
+         */
         @Override
         public void onComplete(Result result) {
             silence.destroy();

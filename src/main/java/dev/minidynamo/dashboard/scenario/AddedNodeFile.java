@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Remembers the node that a scenario has added, so that the page can explain the node if the
- * scenario ends without removing it. This is the only change of a scenario that neither expires nor
- * ends with the nodes' processes.
+ * Remembers the node that a scenario has added, so that the page can tell the user where the node
+ * came from if the scenario ends without removing it. The name is kept in a file, because adding a
+ * node is the only change by a scenario that neither expires nor ends with the nodes' processes.
  */
 @Component
 final class AddedNodeFile {

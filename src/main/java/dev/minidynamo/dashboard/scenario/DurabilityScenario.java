@@ -21,11 +21,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class DurabilityScenario implements Scenario.Script {
 
     /**
-     * Most of the writes come before the snapshot, so that it saves a visible part of the replay.
+     * The number of keys that are written before the snapshot. They are most of the writes, so that
+     * the snapshot visibly shortens the replay.
      */
     private static final int KEYS = 300;
 
-    /** By then, all clients write at full speed. */
+    /**
+     * The number of writes that are acknowledged before the kill. By then, all clients write at
+     * full speed.
+     */
     private static final int WRITES_BEFORE_KILL = 100;
 
     private final ScenarioOperations operations;
@@ -96,7 +100,8 @@ final class DurabilityScenario implements Scenario.Script {
         NodeStart start = starts.get(nodes[0]);
         if (start != null) {
             operations.check(start.fromSnapshot(), nodes[0] + " has not loaded its snapshot.");
-            // A compaction after the snapshot can undo the saving, so the result claims none.
+            // The result does not claim that the snapshot has shortened the replay, because a
+            // compaction after the snapshot can undo that.
             startFromSnapshot = " " + nodes[0] + " " + start.phrase() + ".";
         }
     }

@@ -55,7 +55,10 @@ final class GrowAndShrinkScenario implements Scenario.Script {
                         this::checkLoad));
     }
 
-    /** The big screen shows only the first key, so the new node has to take that one over. */
+    /**
+     * Chooses the keys so that the new node will own the first one, which is the only key that the
+     * big screen shows.
+     */
     private List<Integer> chooseKeys() {
         int first =
                 cluster.nextNode()

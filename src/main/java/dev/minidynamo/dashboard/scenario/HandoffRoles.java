@@ -22,7 +22,7 @@ record HandoffRoles(List<String> survivors, List<String> victims, List<String> f
     static final Comparator<HandoffRoles> BY_NAMES =
             Comparator.comparing(HandoffRoles::names, Arrays::compare);
 
-    /** Returns roles in which one owner too few stays up, so that a write needs a fallback. */
+    /** Returns roles in which only W − 1 owners stay up, so that a write needs a fallback. */
     static HandoffRoles of(PreferenceList nodes, int w) {
         List<String> owners = nodes.owners().stream().map(NodeId::value).toList();
         List<String> survivors = owners.stream().sorted().limit(w - 1).toList();
@@ -55,7 +55,10 @@ record HandoffRoles(List<String> survivors, List<String> victims, List<String> f
         return Stream.concat(survivors.stream(), fallbacks.stream()).toList();
     }
 
-    /** With W=1, no owner stays up, so a fallback coordinates the writes. */
+    /**
+     * Returns the node that coordinates the writes: the first survivor or, with W=1, a fallback,
+     * because then no owner stays up.
+     */
     String coordinator() {
         return counted().getFirst();
     }

@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
  */
 final class HandoffScenario implements Scenario.Script {
 
-    /** The table shows all of them. Even a large ring has that many keys with the same roles. */
+    /**
+     * The number of keys. It is small enough that the table shows all of them, and that even a
+     * large ring has this many keys with the same {@link HandoffRoles}.
+     */
     private static final int KEYS = ScenarioKeySet.SHOWN;
 
     private static final String ADD_BY_HAND =
@@ -206,8 +209,9 @@ final class HandoffScenario implements Scenario.Script {
     }
 
     /**
-     * Until the coordinator has noticed the deaths, it would still send a strict write, which then
-     * fails but stays on the survivors.
+     * Kills the victims, and waits until the coordinator knows that they are down. Before that, it
+     * would still send a strict write to the owners. The write would fail, but stay on the
+     * survivors.
      */
     private void kill() throws InterruptedException {
         operations.kill(roles.victims().stream().sorted().toArray(String[]::new));
@@ -275,8 +279,9 @@ final class HandoffScenario implements Scenario.Script {
     }
 
     /**
-     * A node starts with anti-entropy switched on, and gets the pause only once it answers. Its
-     * first round can be earlier than that, which is no fault of the store.
+     * Starts the victims with anti-entropy paused, and waits until they have their hints. A node
+     * starts with anti-entropy on, and can be told to pause it only once it answers. Its first
+     * round may run before that, so the scenario does not fail if anti-entropy brings some values.
      */
     private void deliver() throws InterruptedException {
         operations.showOnCards(Map.of());

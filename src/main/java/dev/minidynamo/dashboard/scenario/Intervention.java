@@ -22,7 +22,11 @@ public record Intervention(String action, String pastAction) {
         };
     }
 
-    /** Whether the scenario still heals the cluster. Healing would undo any other intervention. */
+    /**
+     * Whether this intervention is <i>Heal all</i>. Only then does the stopped scenario heal the
+     * cluster as it usually does at its end. After any other intervention, healing would undo the
+     * user's change, for example by restarting the node that the user has just killed.
+     */
     public boolean heals() {
         return equals(HEAL);
     }

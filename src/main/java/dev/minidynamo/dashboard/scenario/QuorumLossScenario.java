@@ -73,7 +73,11 @@ final class QuorumLossScenario implements Scenario.Script {
                         .formatted(needed - 1, nodes.size(), needed));
     }
 
-    /** Until the coordinator has noticed the deaths, it still sends the write to the replicas. */
+    /**
+     * Checks that writes are refused. Until the coordinator has noticed that the other nodes are
+     * down, it still sends the write to the replicas, so the step also waits for a write that is
+     * rejected without being sent.
+     */
     private void writeDuring() throws InterruptedException {
         checkRefused(write(during, "leek"));
         cluster.await(

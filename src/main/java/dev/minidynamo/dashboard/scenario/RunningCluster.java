@@ -59,7 +59,10 @@ final class RunningCluster implements ScenarioCluster {
     private final List<LinkFaultRequest> cuts = new ArrayList<>();
     private String addedNode = "";
 
-    /** Chosen once, because the steps name the node, and an earlier name can become free later. */
+    /**
+     * The name of the node to add. It is chosen only once, because the texts of the steps contain
+     * it, and the next free name could change during the run.
+     */
     private @Nullable String newName;
 
     RunningCluster(
@@ -274,7 +277,9 @@ final class RunningCluster implements ScenarioCluster {
             return change.get();
         } catch (ControlException e) {
             if (e.status() != HttpStatus.CONFLICT) {
-                throw e; // the node is unknown, so await() must not try again
+                // This is not a temporary conflict (the node may be unknown, for example), so
+                // await() must not retry.
+                throw e;
             }
             throw new ScenarioFailedException(String.valueOf(e.getMessage()));
         }

@@ -46,7 +46,7 @@ interface ScenarioCluster {
             long micros,
             String why) {
 
-        /** Says what has become of this write of a key. */
+        /** Returns a sentence about the response to this write. */
         String describe(String key) {
             return "The write of %s got %s. %s"
                     .formatted(key, status == 0 ? "no response" : status, why)
@@ -77,8 +77,8 @@ interface ScenarioCluster {
     Map<String, NodeReport> reports();
 
     /**
-     * Waits until the pages have the current state of the nodes. They go on showing it for a node
-     * that dies.
+     * Waits until the pages have the current state of the nodes. Call it before a kill, because the
+     * pages keep showing the last state of a dead node.
      */
     void updatePages();
 
@@ -166,7 +166,10 @@ interface ScenarioCluster {
         return ring().members().config();
     }
 
-    /** Returns the ring as it will be once a node has joined. An address does not affect it. */
+    /**
+     * Returns the ring as it will be once a node has joined. The node gets a dummy address, because
+     * addresses do not affect the ring.
+     */
     default Ring ringWith(String node) {
         return new Ring(
                 ring().members()

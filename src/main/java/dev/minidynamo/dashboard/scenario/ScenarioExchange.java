@@ -29,7 +29,8 @@ public record ScenarioExchange(
     /**
      * One of the writes of a key.
      *
-     * @param time the time of day in its version; empty if the time decides nothing
+     * @param time the time of day in its version; empty if the time does not decide which write
+     *     wins, as in a cart
      * @param lost whether another write has replaced it
      */
     public record CompetingWrite(String value, String writer, String time, boolean lost) {}
@@ -40,7 +41,8 @@ public record ScenarioExchange(
         }
         String outcome =
                 write.status() == 0 ? "no response" : write.status() + " " + write.outcome();
-        // The sentence about a 412 is advice for programmers, with a long version number.
+        // The node's explanation of a 412 is left out: it is advice for programmers, with a long
+        // version number.
         return failure(key, request, outcome, write.status() == 412 ? "" : write.why());
     }
 

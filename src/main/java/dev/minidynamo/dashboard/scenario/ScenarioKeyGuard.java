@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the consoles and the page Keys from changing the keys of a running scenario. A console's
- * read is refused too, because it would repair the copies that the scenario calls old.
+ * read is refused too, because it would repair the old copies that the scenario is meant to show.
  */
 @Component
 class ScenarioKeyGuard implements HandlerInterceptor, WebMvcConfigurer {

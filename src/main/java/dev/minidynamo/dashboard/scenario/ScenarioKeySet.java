@@ -25,10 +25,16 @@ import java.util.stream.IntStream;
 /** A group of keys that are written together, with their versions. */
 final class ScenarioKeySet {
 
-    /** Enough to show in the counts of the dashboard, and written in a moment. */
+    /**
+     * The number of keys in a scenario that is about one node. They are enough to be visible in the
+     * dashboard's counts, and are still written in a moment.
+     */
     static final int OF_ONE_NODE = 30;
 
-    /** As many rows as fit on a low screen, with the counts and hints below them. */
+    /**
+     * The number of keys that the table shows. This many rows fit on a screen of little height,
+     * with the counts and hints below them.
+     */
     static final int SHOWN = 5;
 
     /** Ends the search on a ring in which hardly any key has the wanted owners. */
@@ -63,13 +69,14 @@ final class ScenarioKeySet {
     private final ScenarioOperations operations;
     private final ScenarioCluster cluster;
 
-    /** The keys, each with the number from which its name and its values follow. */
+    /** The keys, each with the number from which its name and its values are derived. */
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
 
     private final Map<String, String> versions = new HashMap<>();
 
     /**
-     * Creates an empty set. Its first step chooses the keys, because the ring can change before.
+     * Creates an empty set. The keys are chosen only when the first step runs, because the ring can
+     * change until then.
      */
     ScenarioKeySet(ScenarioOperations operations) {
         this.operations = operations;
@@ -134,8 +141,8 @@ final class ScenarioKeySet {
     }
 
     /**
-     * Prefers keys that the coordinator owns too. Otherwise it could be their fallback, and have
-     * two roles.
+     * Returns the numbers of keys that {@code owner} owns. Prefers keys that the coordinator owns
+     * too, because otherwise it could be both their coordinator and their fallback.
      */
     private List<Integer> ownedBy(String owner, String coordinator) {
         return ownedBy(
@@ -238,7 +245,10 @@ final class ScenarioKeySet {
         showRequests("Delete " + numbers.size() + " keys through " + coordinator, "all deleted");
     }
 
-    /** {@code request} sends the write of a key, and gets the key and its number. */
+    /**
+     * Writes every key by calling {@code request} with the key and its number, and records the
+     * versions.
+     */
     private void write(
             String coordinator, String operation, BiFunction<String, Integer, Write> request) {
         numbers.forEach((key, number) -> {
@@ -328,7 +338,8 @@ final class ScenarioKeySet {
     /**
      * Reads every key through every node; returns the number of reads.
      *
-     * @param occasion such as "again". The pages show equal requests in a row only once
+     * @param occasion a word such as "again" that distinguishes this line on the pages, which show
+     *     identical consecutive requests only once
      */
     int checkAllDeleted(String occasion) {
         int reads = 0;

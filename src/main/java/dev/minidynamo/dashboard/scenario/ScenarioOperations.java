@@ -20,7 +20,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What a script does in one run: it names its keys, checks the cluster, and tells the page. */
+/**
+ * The operations that a script uses during one run: to name its keys, to check the cluster, and to
+ * report to the page.
+ */
 final class ScenarioOperations {
 
     /** Receives what the current step of a scenario observes. */
@@ -57,7 +60,7 @@ final class ScenarioOperations {
         return prefix + name;
     }
 
-    /** Returns a text in which the keys of this run are named as on the page. */
+    /** Removes the prefix of this run from the keys in a text, as the page does. */
     String withoutPrefix(String text) {
         return text.replace(prefix, "");
     }
@@ -92,7 +95,10 @@ final class ScenarioOperations {
         log.changeDisplay(display -> display.withLoaded(loaded));
     }
 
-    /** Lets the replay of the run open at the last fault so far, and not at a later one. */
+    /**
+     * Makes the replay of the run open at the most recent fault, even if later steps add more
+     * faults.
+     */
     void openReplayAtLastFault() {
         log.changeDisplay(display -> display.withFaultBefore(System.currentTimeMillis()));
     }
@@ -102,7 +108,7 @@ final class ScenarioOperations {
         show(ScenarioExchange.of(key, describePut(coordinator, key, value), write));
     }
 
-    /** Describes a write with a quorum of its own. Its line names an unusual quorum. */
+    /** Describes a write with an explicit W. The text names W if it is not the default. */
     ScenarioExchange exchangeOf(String coordinator, String key, String value, int w, Write write) {
         String quorum = w == cluster.config().w() ? "" : " with W=" + w;
         return ScenarioExchange.of(key, describePut(coordinator, key, value) + quorum, write);
@@ -178,7 +184,10 @@ final class ScenarioOperations {
                         + (nodes.length == 1 ? " is down" : " are down"));
     }
 
-    /** Each node gets the temporary settings as soon as it is up, even if another one is slower. */
+    /**
+     * Starts nodes and waits until they are up. Each node gets the temporary settings as soon as it
+     * is up, even if another one is slower.
+     */
     void start(String... nodes) throws InterruptedException {
         actInParallel(Action.RESTART, nodes);
         List<String> starting = new ArrayList<>(List.of(nodes));

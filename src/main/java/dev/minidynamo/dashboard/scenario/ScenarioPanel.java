@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What a page shows of the scenarios: the run of one, or else the list with the description of one.
+ * What a page shows of the scenarios: either a run, or the list of all scenarios with the
+ * description of the selected one.
  *
  * @param story null if the page shows the list
  * @param waitsForUser whether the last run with pauses waited for the user

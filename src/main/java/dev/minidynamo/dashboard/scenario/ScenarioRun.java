@@ -37,7 +37,7 @@ public record ScenarioRun(
         @JsonIgnore ScenarioDisplay display)
         implements ScenarioReport {
 
-    /** The released states of a run and of a step. */
+    /** The states of a run and of a step. Their names are part of the released JSON. */
     public enum State {
         RUNNING,
         PASSED,
@@ -73,7 +73,7 @@ public record ScenarioRun(
         }
     }
 
-    /** Why a run has a step. */
+    /** The purpose of a step within a run. */
     public enum Role {
         /** The healing before the script. */
         PREPARATION,
@@ -122,7 +122,10 @@ public record ScenarioRun(
                     title, startedMillis, tookMillis, state, evidence, role, shown, watch, done);
         }
 
-        /** Returns this step with its end. A step that has ended stays as it is. */
+        /**
+         * Returns a copy of this step that has ended in the given state. A step that has already
+         * ended is returned unchanged.
+         */
         Step ended(State end, long nowMillis) {
             return state == State.RUNNING
                     ? new Step(

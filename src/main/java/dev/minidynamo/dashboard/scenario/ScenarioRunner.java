@@ -39,10 +39,15 @@ final class ScenarioRunner implements ScenarioOperations.Log {
      */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(9);
 
-    /** Bounds the wait of a control for a step that cannot be interrupted, such as a join. */
+    /**
+     * How long a user's intervention waits for a step that cannot be interrupted, such as a join.
+     */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
-    /** As many as fit below the table on a low screen. */
+    /**
+     * The number of requests that are shown. This many fit below the table on a screen of little
+     * height.
+     */
     private static final int MAX_EXCHANGES = 4;
 
     /**
@@ -109,7 +114,7 @@ final class ScenarioRunner implements ScenarioOperations.Log {
                 display);
     }
 
-    /** Changes the run in one piece, and then tells the pages. */
+    /** Applies a change under the lock, and then notifies the pages. */
     private void publish(Runnable change) {
         synchronized (this) {
             change.run();
@@ -160,7 +165,10 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         }
     }
 
-    /** The first stop gives the verdict. A later one can still cancel the healing. */
+    /**
+     * Asks the run to stop. The first request determines the verdict; a later one can still cancel
+     * the healing.
+     */
     private synchronized void requestStop(Stop requested) {
         Stop earlier = stop;
         boolean cancelsHealing = heals() && !requested.heals;
@@ -177,7 +185,10 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         return stop == null || stop.heals;
     }
 
-    /** Keeps an interrupt that was meant for earlier work away from the cleaning up. */
+    /**
+     * Marks the script as ended, and clears a pending interrupt, so that an interrupt meant for
+     * earlier work does not abort the clean-up.
+     */
     private synchronized void beginCleanUp() {
         scriptEnded.countDown();
         boolean _ = Thread.interrupted();
@@ -199,7 +210,10 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         publish(() -> steps.add(steps.removeLast().withEvidence(fact)));
     }
 
-    /** Progress changes often, so pages get it only with their next sample. */
+    /**
+     * Records the progress without notifying the pages. It changes often, so they get it with the
+     * next poll.
+     */
     @Override
     public synchronized void progress(long done, long total) {
         steps.add(steps.removeLast().withProgress(done + " of " + total));
@@ -269,7 +283,8 @@ final class ScenarioRunner implements ScenarioOperations.Log {
             return new Ending(State.ABORTED, stop.verdict);
         }
         String sentence = operations.withoutPrefix(message).strip();
-        if (steps.size() <= 1 && notBegun.isEmpty()) { // the script does not fit this cluster
+        // No step of the script has been planned, so the script does not fit this cluster.
+        if (steps.size() <= 1 && notBegun.isEmpty()) {
             return new Ending(State.FAILED, "Failed: " + sentence);
         }
         steps.add(steps.removeLast().withEvidence(sentence));
@@ -312,14 +327,20 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         }
     }
 
-    /** A step can end normally although it was interrupted. */
+    /**
+     * Throws if a stop was requested. This check is needed because a step can end normally although
+     * it was interrupted.
+     */
     private synchronized void requireNotStopped() throws InterruptedException {
         if (stop != null) {
             throw new InterruptedException();
         }
     }
 
-    /** A node can also change without the dashboard's controls, for example in a terminal. */
+    /**
+     * Pauses, and stops the run if a node was stopped or started meanwhile. This can happen outside
+     * the dashboard, for example in a terminal.
+     */
     private void pauseBetweenSteps() throws InterruptedException {
         List<NodeProcessView> before = operations.processes();
         pause();
@@ -350,7 +371,9 @@ final class ScenarioRunner implements ScenarioOperations.Log {
         try {
             pause();
         } catch (InterruptedException abort) {
-            Thread.currentThread().interrupt(); // every check has passed, so it only ends the pause
+            // Every check has passed, so an abort only ends the pause and does not change the
+            // verdict.
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -370,8 +393,8 @@ final class ScenarioRunner implements ScenarioOperations.Log {
     }
 
     /**
-     * Heals the cluster. If the user has taken control, only ends the temporary settings. Returns
-     * an addition to the verdict if that fails, and otherwise an empty text.
+     * Heals the cluster. If the user has intervened, only ends the temporary settings. Returns a
+     * sentence to append to the verdict if this fails, and otherwise an empty text.
      */
     private String cleanUp(List<String> members) {
         beginCleanUp();
@@ -388,7 +411,8 @@ final class ScenarioRunner implements ScenarioOperations.Log {
                         healing.action().run();
                     });
         }
-        if (!heals()) { // the user can also take control during the healing
+        // Checked again, because the user can also intervene during the healing.
+        if (!heals()) {
             endStep(State.ABORTED);
             beginCleanUp();
             ScenarioStep release =

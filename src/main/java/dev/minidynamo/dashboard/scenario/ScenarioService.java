@@ -86,7 +86,8 @@ public final class ScenarioService {
      * Returns what a page shows. A running scenario is shown on every page. Otherwise a page gets
      * the last run of the scenario that it names, or the list if there is no such run.
      *
-     * @param name null for the page Live, which then gets null
+     * @param name the scenario that the page names; if it is null and no scenario is running, the
+     *     result is null
      */
     public synchronized @Nullable ScenarioPanel panel(@Nullable String name) {
         if (current != null && current.running()) {
@@ -122,7 +123,9 @@ public final class ScenarioService {
                 new ScenarioRunner(
                         scenario, waitsForUser, pause, () -> onChange.accept(name), clusters.get());
         runners.put(name, current);
-        if (pause.isPositive()) { // the runs of scripts say nothing about a speaker's choice
+        // A run without pauses is started by a program, so it must not change the user's last
+        // choice.
+        if (pause.isPositive()) {
             lastWaitedForUser = waitsForUser;
         }
         current.start();

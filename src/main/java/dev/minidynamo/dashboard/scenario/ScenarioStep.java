@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
 /**
- * One step of a scenario. The page shows the last evidence of the step below its title, so an
- * action should end with its most important finding.
+ * One step of a scenario. A step reports its findings as evidence. The page shows the last one
+ * below the title, so an action should report its most important finding last.
  *
  * @param title says what the step does
  * @param watch says what the step changes on the page

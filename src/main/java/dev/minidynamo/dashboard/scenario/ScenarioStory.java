@@ -16,7 +16,8 @@ import java.util.List;
  *
  * @param state running, passed, failed or aborted
  * @param waiting whether it pauses before its next step
- * @param steps all steps, also those that have not begun, but no healing that has nothing to do
+ * @param steps all steps, including those that have not begun; a healing step is left out if there
+ *     was nothing to heal
  * @param verdict empty while it runs, unless the script has failed or was stopped
  * @param scriptEndMillis the time at which the clean-up began; 0 before that
  * @param keys the keys that the table shows beside it
@@ -36,8 +37,8 @@ public record ScenarioStory(
     /**
      * One step.
      *
-     * @param state that of a run, or else pending or skipped
-     * @param watch empty unless the table shows the effect of this step now
+     * @param state running, passed, failed, aborted, pending or skipped
+     * @param watch says what to watch on the page; empty unless this is the current step
      * @param progress such as "12 of 30"; empty unless the step is running
      */
     public record Line(
@@ -49,7 +50,8 @@ public record ScenarioStory(
             long tookMillis) {
 
         static Line of(Step step, boolean current) {
-            // The page usually leaves out the first healing, so it does not say "again".
+            // The page usually hides the first healing, so it shows the last one without the word
+            // "again".
             boolean again = step.title().equals(ScenarioRunner.LAST_HEALING_TITLE);
             return new Line(
                     again ? ScenarioRunner.HEALING_TITLE : step.title(),
@@ -68,7 +70,10 @@ public record ScenarioStory(
             return !watch.isEmpty();
         }
 
-        /** Returns the last evidence, or an empty text. That of a failed step is the failure. */
+        /**
+         * Returns the step's last evidence, or an empty text. For a failed step, this is the reason
+         * for the failure.
+         */
         public String finding() {
             return evidence.isEmpty() || state.equals("aborted")
                     ? ""
@@ -138,7 +143,10 @@ public record ScenarioStory(
         return keys.isEmpty() ? null : keys.getFirst();
     }
 
-    /** Returns what screen readers say when it changes: the current step, or the verdict. */
+    /**
+     * Returns the text that screen readers announce whenever it changes: the current step, or the
+     * verdict.
+     */
     public String announcement() {
         Line step = currentStep();
         return step == null || !verdict.isEmpty() ? verdict : step.title + ". " + step.watch;

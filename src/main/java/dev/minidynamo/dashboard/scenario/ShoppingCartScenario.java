@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Two people fill one shopping cart on the two sides of a split network (Dynamo §4.4). They write
- * the same to an ordinary key, which keeps only the later write.
+ * Two people fill one shopping cart on the two sides of a split network (Dynamo §4.4). They also
+ * write the same values to an ordinary key, which keeps only the later write.
  */
 final class ShoppingCartScenario implements Scenario.Script {
 

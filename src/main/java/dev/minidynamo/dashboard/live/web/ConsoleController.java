@@ -76,7 +76,10 @@ class ConsoleController {
                 .addAllObjects(answer);
     }
 
-    /** Returns the question that a request of either console would get, and sends nothing. */
+    /**
+     * Returns the confirmation question for a request, if it needs one, without sending the
+     * request. The consoles of the page Live and of the big screen both use this route.
+     */
     @PostMapping("/parts/question")
     ModelAndView question(
             ConsoleTarget target,

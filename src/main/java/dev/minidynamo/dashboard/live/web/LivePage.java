@@ -16,8 +16,8 @@ import org.springframework.web.servlet.ModelAndView;
 import java.util.List;
 
 /**
- * Builds the model of the whole page Live. Browsers get it on a load, and after a form without
- * JavaScript.
+ * Builds the model of the whole page Live. Browsers get the whole page when they load it, and after
+ * they have sent a form without JavaScript.
  */
 @Component
 class LivePage {

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The versions of the key on the ring. They come from the sample. If that lacks the copy of a node,
- * as it does for a node of an older release, one node is asked to collect them.
+ * The part of the page that lists each node's version of the key on the ring. The versions come
+ * from the latest snapshot. If it lacks the copy of a node, as it does for a node of an older
+ * release, one node is asked to collect the versions from the others.
  */
 @Controller
 class LookupPart {
@@ -58,7 +59,7 @@ class LookupPart {
         return now(hub.moment(), target).view();
     }
 
-    /** Waits for the node, if one has to be asked. */
+    /** Returns the fragment with the versions. Blocks if a node has to be asked for them. */
     Fragment now(Moment moment, ConsoleTarget target) {
         return at(moment, target, sampled -> Optional.of(collect(sampled))).orElseThrow();
     }

@@ -8,12 +8,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Asks a node for something that open pages show, and that is not part of a sample. Pages with the
- * same query share one request.
+ * Asks a node for data that open pages show but that the regular polls do not include, and caches
+ * the answer briefly. Pages with the same query share one request.
  */
 final class RecentAnswers<Q, A> {
 
-    /** A node reads the answer from its disk, so it is asked less often than for a sample. */
+    /**
+     * How long an answer is reused. It is longer than the interval of the polls, because the node
+     * reads the answer from its disk.
+     */
     private static final long REFRESH_MILLIS = 2_000;
 
     /** A slow node must not hold back the rest of the page for longer. */
