@@ -35,7 +35,7 @@ import java.util.Set;
 @AutoConfigureMockMvc
 public abstract class AbstractDashboardTest {
 
-    /** Three nodes that belong to nobody. */
+    /** The beans of a dashboard with three stub nodes, whose processes it does not control. */
     @EnableAutoConfiguration
     @ComponentScan({"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"})
     static class Beans {
@@ -81,7 +81,10 @@ public abstract class AbstractDashboardTest {
     @Autowired ClusterPoller poller;
     @Autowired FakeNodes nodes;
 
-    /** All subclasses share the nodes. */
+    /**
+     * Empties the nodes, because all subclasses share them, and waits until the dashboard sees
+     * them.
+     */
     @BeforeEach
     void theNodesAreEmptyAndHaveAnswered() {
         nodes.all().forEach(node -> node.values.clear());

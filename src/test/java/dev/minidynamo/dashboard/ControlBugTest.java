@@ -26,7 +26,10 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** A bug behind {@code /control}. It needs a real server, which MockMvc would leave out. */
+/**
+ * Tests the response to a bug in a route of {@code /control}. This needs a real server, because
+ * MockMvc leaves out the server's error handling.
+ */
 @SpringBootTest(
         classes = {AbstractDashboardTest.Beans.class, DashboardServerConfiguration.class},
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,

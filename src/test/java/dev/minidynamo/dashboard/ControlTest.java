@@ -27,7 +27,7 @@ import java.util.Map;
 @Tag("slow")
 class ControlTest extends AbstractDashboardTest {
 
-    /** Comes from the dashboard's own page. */
+    /** Makes a request look as if it came from the dashboard's own page. */
     private static final RequestPostProcessor OWN =
             request -> {
                 request.addHeader("Host", "localhost");

@@ -59,8 +59,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Brings simulated nodes into a seeded state, and compares what the dashboard makes of their
- * reports with what requests get. {@code -Dclaims.seeds=N} runs more states.
+ * Injects random faults into simulated nodes, and checks that the dashboard's claims about them
+ * match the results of real requests. {@code -Dclaims.seeds=N} runs more seeds.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
@@ -100,14 +100,16 @@ class DashboardClaimsTest {
         for (int i = 0, faults = 1 + random.nextInt(members - 1); i < faults; i++) {
             int kinds =
                     Fault.values().length
-                            - (i == 0 ? 0 : 1); // Only a whole cluster lets a node join.
+                            // JOINING can only be the first fault, because a node can join only a
+                            // healthy cluster.
+                            - (i == 0 ? 0 : 1);
             inject(Fault.values()[random.nextInt(kinds)], (first + i) % members, members);
         }
 
         checkClaimsAndKill(random.nextInt(members), members);
     }
 
-    /** The README's cluster, in which each node counts. */
+    /** Uses three nodes, as in the README, so that every node owns every key. */
     @ParameterizedTest
     @EnumSource
     void oneOfThreeNodesHasAFaultAndAnotherDies(Fault fault) {
@@ -185,7 +187,8 @@ class DashboardClaimsTest {
     // ---- the states
 
     /**
-     * After the first fault, no node can list the keys of another, so one that lacks data stays so.
+     * Builds a node whose anti-entropy requests are refused after the first fault, so that a node
+     * which lacks data cannot catch up.
      */
     private NodeAssembly assembly(NodeOptions given, NodeEnvironment ports) {
         StoreOptions store =

@@ -30,7 +30,7 @@ public final class FakeNode implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** Of the ring of three nodes n1 to n3. */
+    /** The fingerprint of the ring of the three nodes n1 to n3. */
     private static final String RING =
             Long.toHexString(new Ring(SampleSnapshots.cluster(3)).fingerprint());
 
@@ -42,7 +42,7 @@ public final class FakeNode implements AutoCloseable {
     public final Map<String, String> contentTypes = new ConcurrentSkipListMap<>();
     final AtomicInteger hints = new AtomicInteger();
 
-    /** How many faults of links it was told. */
+    /** The number of link faults that this node has received. */
     final AtomicInteger rules = new AtomicInteger();
 
     /** The methods and keys of all requests for keys. */

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** The way from a sample to the HTML of an open page. */
+/** Tests how a snapshot of the cluster becomes the HTML fragments of an open page. */
 class FragmentsTest extends AbstractDashboardTest {
 
     @Autowired private EventStreamHub hub;
@@ -36,7 +36,10 @@ class FragmentsTest extends AbstractDashboardTest {
                 .required("fragments");
     }
 
-    /** A fragment that uses a variable which it does not name would differ. */
+    /**
+     * A fragment that uses a variable which is not in its model would render differently in an
+     * update than in the whole page.
+     */
     @ParameterizedTest
     @CsvSource({
         "/?key=lunch, page=live&key=lunch&node=n1, 27",
@@ -59,7 +62,10 @@ class FragmentsTest extends AbstractDashboardTest {
         });
     }
 
-    /** Keys renders the time of the request, and its views of imports have another address. */
+    /**
+     * Removes what legitimately differs on the page Keys: the time of the request, and the return
+     * address in the views of imports.
+     */
     private static String withoutTimes(String html) {
         return html.replaceAll(
                 "<time data-(moment|at).*?</time>|name=\"from\" value=\"[^\"]*\"", "");

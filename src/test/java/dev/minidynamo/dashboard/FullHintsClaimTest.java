@@ -38,7 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The page and the health agree with what writes get while the hints are at their limit. */
+/**
+ * Tests that the page and the health endpoint report failing writes correctly while the hints are
+ * at their limit.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class FullHintsClaimTest {
 

@@ -77,7 +77,10 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
         }
     }
 
-    /** Bars come from a count, so no figure of the sample may say how far their node is behind. */
+    /**
+     * Checks that the headline and the node's detail give no figure for the lag if a bar shows it.
+     * The bars come from a separate count, so the figures could contradict them.
+     */
     private void checkBars(Column column) {
         if (column.cells.stream().anyMatch(cell -> cell.endsWith("short bar"))) {
             assertThat(headline).as("%s", this).doesNotContainPattern(HINTS);

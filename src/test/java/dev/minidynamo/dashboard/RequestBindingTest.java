@@ -55,7 +55,10 @@ class RequestBindingTest extends AbstractDashboardTest {
                 .doesNotContain("stray-text");
     }
 
-    /** A read-only dashboard has checked the field, and knows nothing of the body. */
+    /**
+     * A read-only dashboard checks only the parameter {@code operation}, so a JSON body must not be
+     * able to override it.
+     */
     @Test
     void aJsonBodyDoesNotChangeTheFieldsOfTheConsole() throws Exception {
         String page =

@@ -40,6 +40,8 @@ class ConsoleHistoryTest {
     private long writtenAgo = WRITTEN_AGO;
 
     /**
+     * Adds a request and its response to the history.
+     *
      * @param request the mode, the operation and the node
      * @param replicas the answers, such as "n1:ack", or "n3:ack:n2" for a fallback
      */

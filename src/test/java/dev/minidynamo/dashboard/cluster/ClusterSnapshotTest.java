@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** What a snapshot says of a cluster: the condition of each node, and what the nodes can serve. */
 class ClusterSnapshotTest {
 
-    /** What a node tells that hears its peers so, n1 first. */
+    /** Returns the report of a node that sees its peers with this liveness, starting with n1. */
     private static NodeReport hearing(boolean diskFull, String... liveness) {
         List<Map<String, String>> peers =
                 IntStream.range(0, liveness.length)

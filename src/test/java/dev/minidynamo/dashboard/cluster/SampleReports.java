@@ -13,14 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import java.util.Map;
 
-/** What nodes tell of themselves, as far as a test cares for it. */
+/** Creates node reports in which a test sets only the fields that it needs. */
 public final class SampleReports {
 
     private static final JsonMapper JSON = JsonMapping.MAPPER;
 
     private SampleReports() {}
 
-    /** A node that has told this, and of everything else what an empty node tells. */
+    /** Returns a report with these fields. All other fields are those of an empty node. */
     public static NodeReport with(Map<String, Object> response) {
         JsonNode usual = JSON.valueToTree(NodeSnapshot.LastReport.NOTHING.report());
         JsonNode all = JSON.readerForUpdating(usual).readValue(JSON.writeValueAsString(response));

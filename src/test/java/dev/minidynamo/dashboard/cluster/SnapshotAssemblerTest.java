@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 class SnapshotAssemblerTest {
 
     /**
-     * Each step is the second, the state of n2's process, whether n2 answers, and what its peers
-     * think.
+     * Each step has four words: the time in seconds, the state of n2's process, whether n2 answers,
+     * and the liveness of n2 as its peers see it.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource({

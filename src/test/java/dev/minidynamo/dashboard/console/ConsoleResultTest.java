@@ -29,7 +29,7 @@ class ConsoleResultTest {
 
     private static final ClusterConfig CONFIG = SampleSnapshots.cluster(3);
 
-    /** What the page tells of a request through n1, while n2 is seen to run. */
+    /** Returns the result of a request through n1, while the dashboard sees that n2 is running. */
     private static ConsoleResult result(String operation, Map<String, Object> response) {
         NodeSnapshot n2 =
                 new NodeSnapshot(
@@ -53,9 +53,7 @@ class ConsoleResultTest {
                 new ClusterSnapshot(0, new Ring(CONFIG), List.of(n2), List.of()));
     }
 
-    /**
-     * What the page tells of a read through this node, in a network that is split in the middle.
-     */
+    /** Returns the result of a read through this node, while n1 and n2 are split from n3 and n4. */
     private static ConsoleResult readInSplit(String node) {
         ClusterSnapshot all = SampleSnapshots.healthy(4);
         Map<String, Object> response =

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rows of a table that begins with the keys a to h, of which a changed first. */
+/** Each test starts with a full table of the keys "a" to "h", which have changed in this order. */
 class RecentKeyRowSelectorTest {
 
     private final RecentKeyRowSelector selector = new RecentKeyRowSelector();

@@ -73,7 +73,8 @@ public final class SampleCopies {
     }
 
     /**
-     * Lets a node report that it has replayed records, after a snapshot unless its keys are null.
+     * Makes a node report that it has replayed records at its start. Unless {@code snapshotKeys} is
+     * null, it has loaded a snapshot first.
      */
     public SampleCopies started(String node, Long snapshotKeys, long records) {
         RecoveryResult recovery = new RecoveryResult(records, 0, List.of(), List.of(), List.of());
@@ -81,7 +82,10 @@ public final class SampleCopies {
         return this;
     }
 
-    /** Lets a node report a log, whose first records a snapshot covers unless they are 0. */
+    /**
+     * Makes a node report a log. A snapshot covers its first {@code inSnapshot} records; 0 means
+     * that there is no snapshot.
+     */
     public SampleCopies log(String node, long records, long inSnapshot) {
         Long mark = inSnapshot == 0 ? null : inSnapshot;
         long after = records - inSnapshot;

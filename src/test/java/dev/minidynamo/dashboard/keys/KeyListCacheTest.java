@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
-/** When the nodes count for open pages, each of which asks once a second. */
+/** Tests when the nodes count their keys for open pages. Each page asks once a second. */
 class KeyListCacheTest {
 
-    /** They need a pause of three seconds. */
+    /** With this many keys, the pause between two counts is three seconds. */
     private static final long KEYS = 375_000;
 
     private long seconds;

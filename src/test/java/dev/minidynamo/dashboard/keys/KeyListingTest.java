@@ -144,7 +144,7 @@ class KeyListingTest {
         assertThat(total.shares().get("n3").differs()).isEqualTo(!remarkOfN3.isEmpty());
     }
 
-    /** Whichever nodes have missed writes of other keys. */
+    /** The total and the row must agree regardless of which nodes are behind on other keys. */
     @ParameterizedTest
     @CsvSource({"''", "n1", "n3", "n1 n2", "n1 n3", "n1 n2 n3"})
     void theTotalOfOneKeyAgreesWithItsRow(String behind) {

@@ -41,7 +41,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Films the pages of simulated nodes through faults, and checks each frame against itself. */
+/**
+ * Records a series of frames of the pages while simulated nodes go through faults, and checks that
+ * no frame contradicts itself.
+ */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class PageFramesTest {
@@ -95,7 +98,10 @@ class PageFramesTest {
                         "all have caught up");
     }
 
-    /** Builds a node that keeps all hints, and delivers them slowly enough to be filmed. */
+    /**
+     * Builds a node that keeps all hints, and delivers them so slowly that the delivery spans
+     * several frames.
+     */
     private static NodeAssembly withSlowHints(NodeOptions given, NodeEnvironment environment) {
         Transport slow =
                 (to, request, priority, timeout, onReply) -> {
@@ -194,7 +200,8 @@ class PageFramesTest {
     }
 
     /**
-     * Films until a little after a node has a new event with these words; returns its new events.
+     * Records frames until a node has a new event with these words, and then five more. Returns the
+     * node's new events.
      */
     private String film(String node, String words) {
         int known = frames.isEmpty() ? 0 : eventsOf(node).toList().size();

@@ -43,8 +43,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The pages Live and Keys of a simulated cluster. It asks the nodes one after the other, while they
- * work.
+ * The pages Live and Keys of a simulated cluster. The nodes are polled one after the other, and the
+ * simulation keeps running in between.
  */
 final class SimDashboard {
 

@@ -109,7 +109,7 @@ class ClusterHealthFactsTest {
                 .isEqualTo("n3 and n4 are down, so strict requests fail for some keys.");
     }
 
-    /** What a node tells that has yet to get these partitions. */
+    /** Returns the report fields of a node that has not received these partitions yet. */
     private static Map<String, Object> waiting(ClusterSnapshot all, int first, int last) {
         return Map.of(
                 "startedMillis",

@@ -27,7 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** The event stream of a page that takes what it is sent when the test lets it. */
+/** Tests the event stream with a page that reads only when the test allows it. */
 class EventStreamHubTest {
 
     private static final int MANY = 4 * EventStreamHub.MAX_QUEUED_EVENTS;
@@ -45,7 +45,7 @@ class EventStreamHubTest {
     private final EventStreamHub hub =
             new EventStreamHub(poller, timeline, new TrafficGenerator(poller, http, supervisor));
 
-    /** Holds what the stream's own thread writes back until the page reads. */
+    /** Blocks the writes of the stream's thread until the test lets the page read. */
     private final class Held extends ServletOutputStream {
 
         private final ServletOutputStream out;

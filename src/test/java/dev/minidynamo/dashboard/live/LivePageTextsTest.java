@@ -93,7 +93,8 @@ class LivePageTextsTest {
         assertThat(live)
                 .containsEntry("n2.keys", "1,204")
                 .containsEntry("n2.asof", "as of 14 s ago")
-                .containsEntry("n2.uptime", "30 s") // it stands still
+                // The uptime of a silent node does not advance.
+                .containsEntry("n2.uptime", "30 s")
                 .containsEntry("n3.uptime", "44 s");
         assertThat(live).containsEntry("n2.stale", "true").containsEntry("n2.no-kill", "true");
         assertThat(live).containsEntry("n1.asof", "").containsEntry("n1.hints", "n2: 37");

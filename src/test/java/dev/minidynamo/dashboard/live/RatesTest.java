@@ -27,7 +27,10 @@ class RatesTest {
 
     private final ChartSeries samples = new ChartSeries();
 
-    /** What n1 is seen to have done until a moment of its own clock, a while before it is seen. */
+    /**
+     * Adds a sample in which n1 reports this many operations at {@code toldMillis} on its own
+     * clock. The snapshot is taken 400 ms later.
+     */
     private ChartSeries.Sample sample(NodeCondition condition, long toldMillis, long operations) {
         NodeReport report =
                 SampleReports.with(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A value is shown as its client meant it. */
+/** Tests how values are decoded and labelled for display. */
 class ValueLabelTest {
 
     private static final Version VERSION = new Version(1, new NodeId("n1"), 1);

@@ -155,7 +155,7 @@ class KeyProxyHandlerTest {
     void aSilentNodeCostsAReadItsTimeoutAndLessThanASecond() throws Exception {
         start(silent(), echoing());
 
-        // A busy machine can delay some attempts, but a wrong limit delays all.
+        // A busy machine can delay some attempts, but a wrong timeout would delay all of them.
         await().atMost(Duration.ofMinutes(1)).until(() -> millisOfARead() < 1300);
     }
 
@@ -360,7 +360,8 @@ class KeyProxyHandlerTest {
                 List.of(begin("/kv/a?timeout=500"), begin("/kv/a?timeout=500"));
         await().until(() -> received.size() == 2);
 
-        // This read outlasts the time that a node gets for the two others.
+        // This read takes longer than the timeout of the two stalled requests, so they would have
+        // failed by now if waiting for a client counted as silence of the node.
         ask(silent(), large);
         assertThat(begin("/kv/a?timeout=1000").answer().body().length).isEqualTo(LARGE.length);
 

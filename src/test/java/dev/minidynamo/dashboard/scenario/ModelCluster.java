@@ -32,7 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** A model of a cluster, in which all but a write happens at once. */
+/** A model of a cluster, in which every operation except a write takes no time. */
 final class ModelCluster implements ScenarioCluster {
 
     /** What a store may do wrong; each must make one scenario fail. */
@@ -60,7 +60,10 @@ final class ModelCluster implements ScenarioCluster {
 
     private record Hint(String keeper, Cell cell) {}
 
-    /** What a write takes; without it, those who write on and on leave no one else the monitor. */
+    /**
+     * The duration of a write. Without it, threads that write in a loop would keep all other
+     * threads from getting the lock.
+     */
     private static final long WRITE_NANOS = 200_000;
 
     private final Ring ring;
@@ -91,7 +94,7 @@ final class ModelCluster implements ScenarioCluster {
 
     private final Set<String> starting = new HashSet<>();
 
-    /** A healing waits until this is open. */
+    /** Healing blocks until this latch is released. */
     CountDownLatch mayHeal = new CountDownLatch(0);
 
     ModelCluster(Bug bug, ClusterConfig config) {

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 class TextMappingTest {
 
-    /** The charset that a type names, and the one that gives the bytes. */
+    /**
+     * {@code named} is the charset parameter of the content type, and {@code exact} is the charset
+     * that really encodes the bytes.
+     */
     private record Encoding(String named, String exact, String letters) {}
 
     private static final List<Encoding> ENCODINGS =

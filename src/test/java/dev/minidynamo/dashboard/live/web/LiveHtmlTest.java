@@ -53,7 +53,8 @@ class LiveHtmlTest extends AbstractDashboardTest {
 
         String html =
                 String.join("", renderer.render(fragments.at(moment, ConsoleTarget.NONE)).values());
-        return Jsoup.parse(html, Parser.xmlParser()); // parts of tables stand outside of a table
+        // An HTML parser would drop the fragments that are table rows without a table.
+        return Jsoup.parse(html, Parser.xmlParser());
     }
 
     /** Renders only the ring, which may have other nodes than the dashboard of this test. */
