@@ -135,6 +135,8 @@ final class BadRequests {
     }
 
     /**
+     * Returns a random request for a route.
+     *
      * @param pattern a path as Spring MVC maps it
      * @param parameters the names that the route is known to take
      */

@@ -28,16 +28,18 @@ public final class ChaosClient implements Runnable {
     private final boolean strict;
 
     /**
-     * What a read was told.
+     * The result of a read.
      *
      * @param value null if there is none
-     * @param version of the value, or of the tombstone in its place; null if there is neither, or
-     *     the answer does not tell
+     * @param version the version of the value or tombstone; null if there is neither, or if the
+     *     response does not include it
      */
     record Answer(String value, String version) {}
 
     /**
-     * @param goesOn whether there are to be more requests
+     * Creates a client.
+     *
+     * @param goesOn returns whether the client should send more requests
      */
     public ChaosClient(
             RealCluster cluster,
@@ -88,7 +90,7 @@ public final class ChaosClient implements Runnable {
         }
     }
 
-    /** Reads a key; null unless the node answered with a value or with nothing. */
+    /** Reads a key and records the read. Returns null unless the node answers with 200 or 404. */
     static Answer get(
             RealCluster cluster, ChaosHistory history, String node, String key, boolean strict) {
         ChaosHistory.Request read = history.read(key, strict);
@@ -112,7 +114,10 @@ public final class ChaosClient implements Runnable {
                 response.headers().firstValue("ETag").orElse(null));
     }
 
-    /** What only this answer tells is the version of a tombstone. */
+    /**
+     * Parses a response to {@code explain=true}. Only this form includes the version of a
+     * tombstone.
+     */
     private static Answer explained(HttpResponse<String> response) {
         JsonNode json = JsonMapper.shared().readTree(response.body());
         String value =

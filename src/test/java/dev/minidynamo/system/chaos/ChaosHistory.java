@@ -14,16 +14,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What the clients were told, and whether it fits.
+ * Records the responses that the clients got, and checks them against these invariants.
  *
  * <ul>
- *   <li>I2: every value read was written to that key, and every tombstone was asked for: it is that
- *       of an acknowledged delete of the key, or there is a delete of it by the same coordinator of
- *       whose version no client was told.
+ *   <li>I2: every value read was written to that key, and every tombstone was asked for: it belongs
+ *       to an acknowledged delete of the key, or its coordinator got a delete of the key whose
+ *       version no client has learned.
  *   <li>I6: {@link LinearizabilityChecker}.
  *   <li>I8: the same version of a key always has the same value.
- *   <li>I9: what a rejected write wrote is never read.
- *   <li>I1, I3: in the end every node reads the same, and nothing below what was acknowledged.
+ *   <li>I9: the value of a rejected write is never read.
+ *   <li>I1, I3: in the end every node returns a version that is at least as new as every
+ *       acknowledged write.
  * </ul>
  *
  * Safe for use by many threads.
@@ -41,7 +42,7 @@ public final class ChaosHistory {
     private int values;
     private int nothings;
 
-    /** A version as an ETag tells it. */
+    /** A version, parsed from an ETag. */
     private record Stamp(BigInteger timestamp, String rest) implements Comparable<Stamp> {
 
         static Stamp of(String etag) {
@@ -80,7 +81,7 @@ public final class ChaosHistory {
         private Stamp acknowledged;
         private final List<Write> deletes = new ArrayList<>();
 
-        /** Tombstones by their versions, other than those of acknowledged deletes. */
+        /** The versions of the tombstones that were read but match no acknowledged delete. */
         private final Set<Stamp> unexplained = new TreeSet<>();
     }
 
@@ -128,7 +129,7 @@ public final class ChaosHistory {
             this.node = node;
         }
 
-        /** Whether there may be a version of it that no answer names. */
+        /** Whether this write may be stored under a version that no client has learned. */
         private boolean mayBeStored() {
             return !rejected && stamp == null;
         }
@@ -192,7 +193,10 @@ public final class ChaosHistory {
         return new Request(key, strict, ++moment);
     }
 
-    /** A read found a value, or a tombstone if there is none; the version is null for nothing. */
+    /**
+     * Records the result of a read. {@code value} is null if it found a tombstone or nothing, and
+     * {@code version} is null if it found nothing.
+     */
     synchronized void read(Request read, String value, String version) {
         read.ended = ++moment;
         Register register = register(read.key);
@@ -219,7 +223,10 @@ public final class ChaosHistory {
         }
     }
 
-    /** The delete that left a tombstone; of several that may have, the one that began first. */
+    /**
+     * Returns the delete that has left this tombstone. If several may have, returns the one that
+     * began first.
+     */
     private static Write deleteOf(Register register, Stamp stamp) {
         Stream<Write> known =
                 register.deletes.stream().filter(w -> w.stamp != null && w.stamp.equals(stamp));
@@ -262,7 +269,10 @@ public final class ChaosHistory {
         }
     }
 
-    /** Reads every key at every node once more, when all is well again. */
+    /**
+     * Waits until every node returns the acknowledged writes of every key. Call it after all faults
+     * have ended.
+     */
     public void finish(RealCluster cluster) {
         for (String key : keys()) {
             for (String node : cluster.ids()) {

@@ -60,7 +60,7 @@ class ChaosHistoryTest {
                 .hasSizeGreaterThanOrEqualTo(3);
     }
 
-    /** What happens if a write that was superseded is stamped again. */
+    /** This history would result if a superseded write were given a new, higher version. */
     @Test
     void aValueThatComesBackAfterItsDeleteIsAViolation() {
         ChaosHistory.Write put = history.put("a", "n1", true);

@@ -40,7 +40,10 @@ class ChaosIT {
     private static final int STRICT_CLIENTS = 3;
     private static final int SLOPPY_CLIENTS = 1;
 
-    /** In which a slow machine gets through a round; a usual one needs 20. */
+    /**
+     * The longest time that a slow machine needs for one round of faults. A usual machine needs 20
+     * seconds.
+     */
     private static final int MAX_ROUND_SECONDS = 75;
 
     @TempDir private Path temporary;
@@ -103,8 +106,9 @@ class ChaosIT {
     }
 
     /**
-     * Disturbs until the end and the end of a round, which is one kill, one pause and one bad link
-     * in any order; how many of each there were.
+     * Injects rounds of faults until the time {@code end}, and completes the last round. A round is
+     * one kill, one pause and one bad link, in random order. Returns the number of faults of each
+     * kind.
      */
     private static int[] disturb(RealCluster cluster, long end) throws Exception {
         Random random = new Random(SEED);

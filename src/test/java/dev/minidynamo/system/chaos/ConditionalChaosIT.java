@@ -219,7 +219,7 @@ class ConditionalChaosIT {
         };
     }
 
-    /** Of any two values that are read, one must continue the other. */
+    /** Checks that, of any two values that are read, one is a prefix of the other. */
     private synchronized void recordRead(String value) {
         if (value.startsWith(longestRead)) {
             longestRead = value;

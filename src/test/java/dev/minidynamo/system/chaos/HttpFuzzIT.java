@@ -54,7 +54,10 @@ class HttpFuzzIT {
                 .startsWith("HTTP/1.1 204");
     }
 
-    /** The node lives, answers, and the witness holds what it held. */
+    /**
+     * Asserts that the node is alive and answers, and that the key {@code WITNESS} still has its
+     * value.
+     */
     private static void allIsWell() throws IOException {
         assertThat(cluster.alive("n1")).isTrue();
         assertThat(send("GET /kv/" + WITNESS, "", new byte[0]))
@@ -82,7 +85,8 @@ class HttpFuzzIT {
     }
 
     /**
-     * Sends bytes as they are; what came back until the end, a reset, or ten seconds of silence.
+     * Sends raw bytes. Returns everything that arrives until the connection is closed or reset, or
+     * is silent for ten seconds.
      */
     private static String exchange(byte[] message) throws IOException {
         try (Socket socket = connect()) {
@@ -296,8 +300,8 @@ class HttpFuzzIT {
     }
 
     /**
-     * More connections than a node takes at one time: those on top wait, and take their turn when
-     * silent ones are closed. The node lives on, and serves again as soon as they are gone.
+     * Opens more connections than a node accepts at one time. The extra ones wait until idle ones
+     * are closed. The node must survive, and serve again as soon as the connections are gone.
      */
     @Test
     void tenThousandIdleConnectionsDoNotEndTheNode() throws IOException {
@@ -365,7 +369,7 @@ class HttpFuzzIT {
         allIsWell();
     }
 
-    /** Sends a message and does not wait for long for what may never come. */
+    /** Sends a message, and waits only briefly for a response, because there may be none. */
     private static void fire(byte[] message) throws IOException {
         try (Socket socket = connect()) {
             socket.setSoTimeout(300);

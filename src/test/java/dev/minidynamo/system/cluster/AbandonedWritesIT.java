@@ -46,7 +46,8 @@ class AbandonedWritesIT {
     @Test
     void noAttemptOfImportDeleteOrPutWinsLater() throws Exception {
         try (RealCluster cluster = RealCluster.hosted(3).start()) {
-            // Each command has asked n1 for the time when n1 is paused, so its write waits there.
+            // n1 is paused only after a command has asked it for the time, so the command's write
+            // is held there.
             try (HeldWrite link = new HeldWrite(cluster, "n1")) {
                 store(cluster, link.url(), "k/", "old", "new");
             }
@@ -83,7 +84,10 @@ class AbandonedWritesIT {
         return "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value);
     }
 
-    /** Imports the keys once for each value. The fill makes each value a batch of its own. */
+    /**
+     * Imports the keys once for each value. The values are padded so that each pass over the keys
+     * fills a batch of its own.
+     */
     private void store(RealCluster cluster, String url, String prefix, String... values)
             throws IOException {
         List<String> lines = new ArrayList<>();
@@ -99,7 +103,9 @@ class AbandonedWritesIT {
                 .contains("keys stored: " + KEYS);
     }
 
-    /** Runs a command whose clock is an hour ahead, and which turns to n2 next. */
+    /**
+     * Runs a command whose clock is an hour ahead. It uses {@code url} first, and n2 if that fails.
+     */
     private static String command(RealCluster cluster, String url, String... words)
             throws IOException {
         Path log = Files.createTempFile(cluster.folder(), "command", ".txt");

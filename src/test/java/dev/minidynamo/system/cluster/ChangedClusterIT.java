@@ -102,7 +102,8 @@ class ChangedClusterIT {
         assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
         press("nodes");
         awaitRing(ring -> ring.nodes().size() == 2);
-        // Unlike the dashboard's button, this request ends the file's power over the members.
+        // Unlike after a removal with the dashboard's button, nodes.json no longer defines the
+        // members after this request.
         String n2 = url(1) + "/admin/ring/nodes/n2";
         await().atMost(PATIENCE).until(() -> requests.send("DELETE", n2, null).statusCode() == 200);
         awaitRing(ring -> ring.nodes().size() == 1);

@@ -190,7 +190,8 @@ class ContractIT {
     }
 
     /**
-     * Seen from outside: a client that believes the description must not miss what a node takes.
+     * Checks that the description allows every request that a node accepts. Otherwise a client that
+     * follows the description could not send some valid requests.
      */
     @Test
     void everyRequestThatANodeTakesIsLegalInTheDescription() {
@@ -259,7 +260,10 @@ class ContractIT {
         return taken;
     }
 
-    /** In turns, so that reads meet what writes left, and the other way round. */
+    /**
+     * Sends requests with each method of a path in turn, so that reads and writes see each other's
+     * effects.
+     */
     private Set<String> exercise(String path, Object item) {
         Set<String> offered = description.map(item).keySet();
         Set<String> seen = new TreeSet<>();
@@ -325,7 +329,7 @@ class ContractIT {
         }
     }
 
-    /** A request that was made, on purpose wrong or not. */
+    /** A generated request; {@code wrong} says whether it is invalid on purpose. */
     private record Made(String path, List<String> headers, boolean wrong) {}
 
     private Made make(String template, List<Map<String, Object>> parameters, boolean wrong) {
@@ -375,7 +379,8 @@ class ContractIT {
     }
 
     /**
-     * The greatest time, since with a short one the answer would depend on how busy the machine is.
+     * Returns a random integer that fits a schema. A timeout always gets its maximum, because with
+     * a short one the response would depend on how busy the machine is.
      */
     private String whole(Map<String, Object> schema) {
         if ("int64".equals(schema.get("format"))) { // a time of expiry

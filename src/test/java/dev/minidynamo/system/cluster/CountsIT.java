@@ -48,7 +48,7 @@ class CountsIT {
         MEDIANS.print();
     }
 
-    /** With these, the printed medians are of three runs. */
+    /** Repeats the measurement twice, so that the printed medians are of three runs. */
     @RepeatedTest(2)
     @Tag("thorough")
     void aWriteCostsAsLittleInFurtherRuns() throws Exception {
@@ -66,7 +66,7 @@ class CountsIT {
             Counts cost = counts(cluster).since(before);
             cost.report("write");
 
-            // Each of the three replicas syncs; so 0.30 a write is 0.10 a record.
+            // The syncs are summed over the three replicas, so 0.6 per write is 0.2 per record.
             assertThat(cost.syncs() / OPERATIONS).isLessThan(0.6);
             assertThat(cost.requests() / OPERATIONS).isLessThan(2.3);
             assertThat(cost.bytes() / OPERATIONS).isLessThan(2 * (VALUE_BYTES + 24 + 100));
@@ -84,7 +84,10 @@ class CountsIT {
         }
     }
 
-    /** Every timer wakes the scheduler's thread and the event loop's, and each time costs. */
+    /**
+     * Every timer wakes the threads of the scheduler and of the event loop, which costs processor
+     * time.
+     */
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "counts in /proc")
     void anIdleNodeIsRarelyAwake() {

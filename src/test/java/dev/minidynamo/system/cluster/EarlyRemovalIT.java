@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** P9: real nodes count their dead entries, and tell each other when these cost much. */
+/** P9: real nodes count their dead entries, and tell each other when these take much space. */
 class EarlyRemovalIT {
 
     private static final int VALUES = 70;

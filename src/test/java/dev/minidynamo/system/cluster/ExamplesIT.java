@@ -56,7 +56,10 @@ class ExamplesIT {
                     "cart bread, milk",
                     "many one, two");
 
-    /** A client that does not encode them writes or reads another key. */
+    /**
+     * Keys with characters that must be encoded in a URL. A client that does not encode them writes
+     * or reads a different key.
+     */
     private static final List<String> KEYS =
             List.of("plain", "a#b", "a?b=c&d", "a/b c+d", "100%", "a//b;c");
 

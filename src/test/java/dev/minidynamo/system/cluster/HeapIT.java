@@ -169,8 +169,8 @@ class HeapIT {
     }
 
     /**
-     * Writes small values and then long ones, until the node is gone or has long been silent; the
-     * small ones that it acknowledged.
+     * Writes small values and then large ones, until the node has ended or has stopped answering.
+     * Returns the numbers of the small values that it has acknowledged.
      */
     private static Queue<Integer> fill(RealCluster cluster) throws InterruptedException {
         Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();

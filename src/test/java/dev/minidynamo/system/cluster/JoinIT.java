@@ -21,7 +21,8 @@ class JoinIT {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(cluster.put("n1", "key-" + i, "value-" + i)).isEqualTo(204);
             }
-            cluster.kill("n3"); // nobody is let in while a member is missing
+            // No node can join while a member is down.
+            cluster.kill("n3");
             cluster.beginToJoin("n4");
             cluster.await("n4 waits", () -> cluster.log("n4").contains("n4 is waiting to join"));
             String readiness = cluster.url("n4") + "/actuator/health/readiness";
@@ -32,7 +33,8 @@ class JoinIT {
             assertThat(ring(cluster).at("/nodes/3/ownership").asDouble()).isBetween(0.15, 0.35);
             allAreThere(cluster, "n4");
 
-            cluster.kill("n1"); // whom its --join names
+            // n4 must restart even without n1, the node that its --join names.
+            cluster.kill("n1");
             cluster.restart("n4");
             allAreThere(cluster, "n4");
 

@@ -19,7 +19,10 @@ record OpenApiDocument(Map<String, Object> root) {
         return map(map(node).get(name));
     }
 
-    /** The node itself, or what its {@code $ref} names. */
+    /**
+     * Returns the element that a {@code $ref} points to, or the element itself if it has no
+     * {@code $ref}.
+     */
     @SuppressWarnings("unchecked")
     Map<String, Object> resolve(Object node) {
         Map<String, Object> map = (Map<String, Object>) node;
@@ -54,7 +57,7 @@ record OpenApiDocument(Map<String, Object> root) {
     }
 
     /**
-     * Why a request is not one that an operation is said to take.
+     * Returns the ways in which a request violates the description of its operation.
      *
      * @param given the values of its parameters, decoded
      */

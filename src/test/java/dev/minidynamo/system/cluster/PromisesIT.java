@@ -19,7 +19,10 @@ import java.util.List;
 /** The promises under failure, shown with real sockets and files. */
 class PromisesIT {
 
-    /** P4: what neither hints nor anti-entropy bring, reads do. */
+    /**
+     * P4: with hints and anti-entropy switched off, read repair brings a replica the writes that it
+     * has missed.
+     */
     @Test
     void readsBringWhatADeadReplicaMissed() {
         try (RealCluster cluster =
@@ -51,7 +54,10 @@ class PromisesIT {
         }
     }
 
-    /** Replica writes run on after the answer at W, and are never cancelled. */
+    /**
+     * The writes to the remaining replicas continue after W of them have answered, and are never
+     * cancelled.
+     */
     @Test
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
         try (RealCluster cluster =
@@ -124,7 +130,7 @@ class PromisesIT {
                 .equals("DOWN");
     }
 
-    /** P7: a delete is kept for the grace, and a node says for how long. */
+    /** P7: a tombstone is kept for the grace period, and the node reports until when. */
     private static void assertKeepsItsDeletes(RealCluster cluster) {
         assertThat(cluster.send("DELETE", cluster.url("n1") + "/kv/key-0", null).statusCode())
                 .isEqualTo(204);

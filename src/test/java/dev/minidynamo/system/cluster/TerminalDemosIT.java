@@ -94,7 +94,8 @@ class TerminalDemosIT {
     }
 
     /**
-     * Applies the longest row of the table that fits; its rows show n2 where a step may have n1.
+     * Translates a command to PowerShell by the longest matching row of the page's table. The table
+     * shows n2 where a step may have n1.
      */
     private static String forPowerShell(Step step) throws IOException {
         String node = step.command().contains("data/n1") ? "data/n1" : "data/n2";
@@ -147,7 +148,8 @@ class TerminalDemosIT {
             cluster.launch(id, flag.isEmpty() ? List.of() : List.of(flag));
             cluster.awaitReady(id);
         }
-        // A reader needs longer for the next command than the nodes need to find each other.
+        // Waits until the nodes see each other. A human reader is slow enough not to need this
+        // wait.
         for (String node : running()) {
             eventually(() ->
                     assertThat(cluster.json(node, "/debug/ring").get("nodes"))

@@ -36,7 +36,8 @@ class WaitingIT {
                             .orElseThrow();
             String url = cluster.dashboardUrl() + list;
 
-            // Longer than the silence after which the dashboard leaves a node.
+            // This wait is longer than the time for which the dashboard usually tolerates a silent
+            // node.
             long began = System.nanoTime();
             HttpResponse<String> unchanged =
                     cluster.send("GET", url + "&timeout=1000&wait=4", null, "If-None-Match", etag);
@@ -60,7 +61,10 @@ class WaitingIT {
         }
     }
 
-    /** The dashboard would bear the silence of the node for two minutes. */
+    /**
+     * The request must move because the node is paused: its timeout alone would keep it there for
+     * two minutes.
+     */
     private static void aRequestLeavesAPausedNode(RealCluster cluster) {
         cluster.await("nobody waits", () -> cluster.metric(WAITING) == 0);
         String url = cluster.dashboardUrl() + "/kv/lamp?wait=60&timeout=60000";
@@ -116,7 +120,10 @@ class WaitingIT {
         }
     }
 
-    /** The key does not change again, so the command has no write that could fail. */
+    /**
+     * The key does not change again, so the command must notice the closed pipe without writing to
+     * it.
+     */
     private static void aScriptReadsOneLineOfJsonAndEnds(RealCluster cluster, String urls)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(RealProcess.java()));

@@ -206,7 +206,7 @@ final class BigScreenClaims {
         claim(
                 "Delete removes only the values that the client has read\\. Press Get first\\.",
                 _ -> key.startsWith("cart/"));
-        // These repeat the refusal of a node, or say that there was none.
+        // These sentences only repeat a node's refusal, or say that the node did not answer.
         claim("^Too few of the key's replicas [^.]*\\.|^n\\d did not answer\\..*", _ -> true);
     }
 

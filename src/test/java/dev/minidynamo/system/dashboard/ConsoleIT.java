@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** A dashboard of its own over nodes that it does not own: read-only, and gone for a while. */
+/**
+ * Tests a dashboard that runs apart from the nodes and has not started them: in read-only mode, and
+ * while it is gone for a time.
+ */
 class ConsoleIT {
 
     private static final long A_WHILE_MILLIS = 2_000;
@@ -147,7 +150,7 @@ class ConsoleIT {
         }
     }
 
-    /** Lets the page's clock run ahead of ours until it says this of its stream. */
+    /** Advances the page's clock until the page shows this state for its event stream. */
     private static void later(Page page, Locator stream, String state) {
         cluster.await(
                 "the stream is " + state,

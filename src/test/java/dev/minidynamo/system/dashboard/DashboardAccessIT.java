@@ -195,7 +195,9 @@ class DashboardAccessIT extends DashboardFixture {
         assertThat(known.headers().firstValue("Content-Length")).isEmpty();
     }
 
-    /** Else a class that moves to another package would change the labels of a metric. */
+    /**
+     * A class name in a label would change the metric whenever that class moves to another package.
+     */
     @Test
     void metricsNameNoClassButTheReleasedOne() {
         String url = cluster.dashboardUrl() + "/actuator/prometheus";

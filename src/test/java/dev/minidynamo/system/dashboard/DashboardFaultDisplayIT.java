@@ -21,7 +21,10 @@ class DashboardFaultDisplayIT extends DashboardFixture {
 
     private static final List<String> BUTTONS = List.of("Kill n1", "Remove n2", "Kill n3");
 
-    /** Whether a button of a node's card lies over the words that tell the age of its figures. */
+    /**
+     * A script that returns whether a button on a node's card covers the text with the age of its
+     * figures.
+     */
     private static final String COVERS_AGE =
             """
             card => {
@@ -169,7 +172,8 @@ class DashboardFaultDisplayIT extends DashboardFixture {
         assertThat(comparesItself()).isTrue();
         holdBack("");
         post("/control/heal");
-        assertThat(comparesItself()).isFalse(); // somebody wants it so
+        // Healing does not end a setting without a time limit, because an operator has made it.
+        assertThat(comparesItself()).isFalse();
         order("{\"enabled\":true}");
     }
 

@@ -51,8 +51,8 @@ class DashboardFirstStepsIT extends DashboardFixture {
             """;
 
     /**
-     * Draws the charts with the marks of the README's steps, three seconds apart, after an outage
-     * of n3 whose words would be too far from it. Returns the words of those marks that lie on the
+     * Draws the charts with the marks of the README's steps, three seconds apart. They follow an
+     * outage of n3 whose label would be too far from its mark. Returns the labels that lie on the
      * canvas, above the plot, and clear of every other text.
      */
     private static final String LEGIBLE_MARKS =

@@ -119,7 +119,7 @@ class DashboardOfFiveIT {
         screen.isLegible();
     }
 
-    /** A node without its disk must catch up, as one must that was away for long. */
+    /** Deletes a node's data to make it catch up, as it would also have to after a long outage. */
     @Test
     void aNodeThatCannotCatchUpSaysForWhichNodeItWaits() throws IOException {
         PageHtml page = new PageHtml(cluster, "/");

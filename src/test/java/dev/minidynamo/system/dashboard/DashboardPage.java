@@ -24,7 +24,7 @@ record DashboardPage(Page page) {
         return page.locator(selector);
     }
 
-    /** What there is of it to be seen. */
+    /** Returns the visible elements that match a selector. */
     Locator visible(String selector) {
         return page.locator(selector + " >> visible=true");
     }
@@ -58,7 +58,7 @@ record DashboardPage(Page page) {
         answered("#console-result");
     }
 
-    /** The same, with an answer that is good. */
+    /** Like {@link #operate}, and asserts that the request has succeeded. */
     void succeed(String operation, String key, String value) {
         operate(operation, key, value);
         seen(result().locator(".outcome")).hasAttribute("data-good", "true");
@@ -72,12 +72,15 @@ record DashboardPage(Page page) {
         seen(find("#lookup-result tbody tr")).hasCount(3);
     }
 
-    /** Until then the result of an older request stands there. */
+    /**
+     * Waits until an element is no longer busy. Until then, it shows the result of an earlier
+     * request.
+     */
     private void answered(String place) {
         seen(find(place + "[aria-busy]")).hasCount(0);
     }
 
-    /** Cuts or slows a link, as the page suggests it. */
+    /** Cuts or slows a link with the form, leaving its other fields at their defaults. */
     void disturb(String kind, String a, String b, int seconds) {
         find(".link-form select[name=a]").selectOption(a);
         find(".link-form select[name=b]").selectOption(b);

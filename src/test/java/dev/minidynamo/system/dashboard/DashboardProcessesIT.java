@@ -32,7 +32,8 @@ class DashboardProcessesIT extends DashboardFixture {
         assertThat(cluster.alive("n2")).isFalse();
         seen(page.find(".sentence")).containsText("2 of 3 nodes up · writes OK (W=2) · n2 down");
 
-        cluster.awaitDown("n1", "n2"); // before, the answer may come before the hint for n2
+        // Until the nodes know that n2 is down, a write may be answered before its hint is stored.
+        cluster.awaitDown("n1", "n2");
         cluster.awaitDown("n3", "n2");
         page.operate("put", "missed-0", "while n2 was dead");
         seen(page.result().locator("[data-answer=hinted]")).hasCount(1);
@@ -62,7 +63,9 @@ class DashboardProcessesIT extends DashboardFixture {
                 .containsPattern("\"marks\":.*\"node\":\"n2\",\"what\":\"up\"");
     }
 
-    /** Asks the system, which knows nothing of the agent. */
+    /**
+     * Asks the operating system whether a process exists, independently of what the agent reports.
+     */
     private static boolean exists(long pid) {
         return ProcessHandle.of(pid).isPresent();
     }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 class DashboardRandomFaultsIT {
 
-    /** The default has every kind of fault among its first ones, which keeps the runs short. */
+    /** With the default seed, every kind of fault occurs early, which keeps the runs short. */
     private static final long SEED = Long.getLong("seed", Boolean.getBoolean("thorough") ? 1 : 9);
 
     private static final int FAULTS = 8;
@@ -141,7 +141,9 @@ class DashboardRandomFaultsIT {
         }
     }
 
-    /** Restarts a node, which must replay what an open page has said that it would. */
+    /**
+     * Restarts a node, and checks that it replays as many records as the open page has predicted.
+     */
     private void restart(String node) {
         String promised = page == null ? null : readPage().at("/disks/" + node).asString();
         control("nodes/" + node + "/restart");

@@ -27,8 +27,9 @@ class DashboardReplaysIT extends DashboardFixture {
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
 
     /**
-     * Keeps a key at twelve requests, up to which each hint has its own step. A replay folds the
-     * steps of a busier key, and a node under load stops taking notes about most keys.
+     * Limits a key to twelve requests in all. Up to that number, a replay shows each hint as a step
+     * of its own; for a busier key, it combines steps. Also, a node under load stops recording most
+     * keys.
      */
     private static final int MAX_WRITES_DURING_KILL = 10;
 

@@ -68,7 +68,8 @@ class DashboardRingIT extends DashboardFixture {
         page.labelled("Remove n3").click();
         seen(page.find("#plan-result .problem")).containsText("add another node first");
 
-        // A page whose stream is quiet polls. A reload would lose the answer to its action.
+        // If its stream is silent, a page polls instead. It must not reload, because that would
+        // lose the answer to its action.
         page.page().route("**/events*", (Route held) -> {});
         DashboardPage.hide(page.page(), true);
         DashboardPage.hide(page.page(), false);
@@ -80,7 +81,8 @@ class DashboardRingIT extends DashboardFixture {
         seen(page.find("#toasts")).containsText("The cluster has 5 nodes now", LONG);
         seen(page.find(".sentence")).containsText("5 of 5 nodes up");
         seen(page.find("#five-nodes")).hasCount(0);
-        seen(page.find("#plan")).hasCount(0); // it was for the ring before
+        // The preview is gone, because it was for the previous ring.
+        seen(page.find("#plan")).hasCount(0);
         seen(page.find("[data-never-reloaded]")).hasCount(1);
         page.page().unroute("**/events*");
         DashboardPage.hide(page.page(), false);

@@ -41,7 +41,10 @@ class DashboardTableIT extends DashboardFixture {
         seen(part).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
     }
 
-    /** Returns the values on the ring that touch the edge of their disc. Their ends are round. */
+    /**
+     * A script that returns the value tags on the ring that touch the edge of their node's disc. It
+     * allows for the rounded ends of the tags.
+     */
     private static final String VALUES_ON_EDGES =
             """
             () => [...document.querySelectorAll('.held .values .copy')].filter(copy => {

@@ -278,7 +278,10 @@ class DemoIT {
         seen(screen.find(".tag")).hasCount(0);
     }
 
-    /** Lets the split last, and checks on the whole page that no value of the traffic has ended. */
+    /**
+     * Keeps the split for as long as a speaker would explain it. Then checks on the page Live that
+     * no value of the traffic has expired or been deleted.
+     */
     private void speak() {
         int before = succeededRequests();
         await().atMost(Duration.ofMinutes(3))

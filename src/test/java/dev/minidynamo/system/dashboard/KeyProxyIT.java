@@ -244,7 +244,8 @@ class KeyProxyIT {
                             "GET /kv/large?timeout=20000 HTTP/1.1\r\nHost: localhost\r\n"
                                     + TOKEN
                                     + "\r\n");
-            // A node reads few large values at once, so each client waits for its headers.
+            // A node reads only a few large values at a time, so each client waits for its headers
+            // before the next one starts.
             assertThat(clients.getLast().answer(true).status()).isEqualTo(200);
         }
 

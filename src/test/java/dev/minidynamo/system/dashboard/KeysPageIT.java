@@ -604,7 +604,7 @@ class KeysPageIT {
                 response -> response.request().method().equals("POST"),
                 page.locator("#save")::click);
         seen(message().first()).containsText(answer);
-        // The script of the next form moves the caret, and follows its file.
+        // Waits for the script of the next form, which moves the caret and watches the file input.
         page.waitForLoadState();
     }
 

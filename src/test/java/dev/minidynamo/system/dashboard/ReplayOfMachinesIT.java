@@ -40,7 +40,10 @@ class ReplayOfMachinesIT {
         cluster = RealCluster.hosted(5).clockOff("n2", -3).clockOff("n3", -60).start();
     }
 
-    /** A dashboard that has seen a sixth node would take it into the replays of later tests. */
+    /**
+     * Starts a new dashboard for each test, because one that has seen a sixth node would include it
+     * in the replays of later tests.
+     */
     @BeforeEach
     void begin() {
         List<String> arguments =

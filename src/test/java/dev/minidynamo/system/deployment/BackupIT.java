@@ -121,7 +121,10 @@ class BackupIT {
         }
     }
 
-    /** The backup runs as a cluster of its own for weeks, and two of its folders come back. */
+    /**
+     * A backup runs as a cluster of its own for weeks, and then two of its folders are mixed with
+     * one folder of the real cluster.
+     */
     @Test
     void afterAWrongGuessTheManualBringsEveryKeyBack() throws Exception {
         ClusterPlan plan = RealCluster.hosted(3);
@@ -189,7 +192,8 @@ class BackupIT {
         setClocks(plan, 0);
         cluster.startAll();
         long afterTheWrites = System.currentTimeMillis() - 28_000L * DAY_SECONDS;
-        cluster.await( // The reaper has one pass a minute.
+        // The nodes look for tombstones to remove only once a minute.
+        cluster.await(
                 "the copy has removed its tombstone",
                 Duration.ofMinutes(3),
                 () ->

@@ -18,7 +18,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Changes a folder at the worst moments of its copy. {@code BackupIT} copies those of real nodes.
+ * Changes a folder at the worst moments while the script copies it. {@code BackupIT} copies the
+ * folders of real nodes.
  */
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the script needs a shell")

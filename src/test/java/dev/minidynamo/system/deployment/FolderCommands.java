@@ -16,7 +16,7 @@ final class FolderCommands {
 
     private FolderCommands() {}
 
-    /** Types a block of the manual; its imports go to n1. */
+    /** Runs a block of commands from the manual. Its {@code import} commands go to n1. */
     static void typeBlock(RealCluster cluster, String mark) throws Exception {
         ManualShell.of(cluster).withJar().paste(ManualCommands.block("sh " + mark));
     }

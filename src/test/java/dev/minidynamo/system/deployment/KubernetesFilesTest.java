@@ -20,11 +20,17 @@ import java.util.Map;
 @Execution(ExecutionMode.CONCURRENT)
 class KubernetesFilesTest {
 
-    /** Where the classes of an API lie, each of which has the name of its kind. */
+    /**
+     * The Java package of each API version. Each class in it is named after a kind of Kubernetes
+     * object.
+     */
     private static final Map<String, String> PACKAGES =
             Map.of("v1", "", "apps/v1", "apps.", "policy/v1", "policy.v1.");
 
-    /** Refuses a field that a class does not have, instead of keeping it aside. */
+    /**
+     * Refuses unknown fields. By default, the model classes would collect them as additional
+     * properties.
+     */
     private static final ObjectMapper STRICT =
             new ObjectMapper()
                     .setAnnotationIntrospector(

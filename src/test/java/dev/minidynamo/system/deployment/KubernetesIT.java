@@ -81,7 +81,8 @@ class KubernetesIT {
         assertThat(execute("nodes", "remove", "dynamo-4", "dynamo-3")).isZero();
         for (SimulatedPod left : nodes.subList(3, 5)) {
             assertThat(left.exitStatus()).isZero();
-            left.start(); // as Kubernetes does with whatever ends
+            // Kubernetes restarts every container that exits.
+            left.start();
         }
         scale(3);
         until("three nodes have everything", () -> isSettled(3));
@@ -126,7 +127,7 @@ class KubernetesIT {
         }
     }
 
-    /** The names of the pods that there are, ready or not. */
+    /** Returns a hosts file with the names of all existing pods, whether they are ready or not. */
     private String hosts() {
         StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
         for (int i = 0; i < nodes.size(); i++) {
@@ -135,7 +136,7 @@ class KubernetesIT {
         return text.toString();
     }
 
-    /** What stands for an address or a path in the containers. */
+    /** Replaces the addresses and paths of the containers in a text by those on this machine. */
     private String here(String text) {
         String here =
                 text.replace("=/config", "=" + folder.path())

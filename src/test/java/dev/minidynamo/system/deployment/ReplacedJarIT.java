@@ -28,7 +28,8 @@ class ReplacedJarIT {
             assertThat(status(cluster, cluster.url("n1") + "/actuator/prometheus")).isEqualTo(200);
             assertThat(status(cluster, cluster.dashboardUrl() + "/simulate")).isEqualTo(200);
 
-            cluster.restart("n1"); // from the program that runs, since the jar is none
+            // The jar is no longer valid, so the node must start from the program that is running.
+            cluster.restart("n1");
             assertThat(cluster.get("n1", "hello")).isEqualTo("world");
 
             try (OutputStream overwritten = Files.newOutputStream(jar)) {

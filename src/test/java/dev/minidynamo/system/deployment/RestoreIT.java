@@ -53,7 +53,10 @@ class RestoreIT {
         }
     }
 
-    /** Empties the folder, as one has to with a mount point. */
+    /**
+     * Restores n1 with a command. Its folder is emptied rather than deleted, as a mount point would
+     * have to be.
+     */
     private static void restore(RealCluster cluster, String command) throws Exception {
         cluster.kill("n1");
         ManualCommands.type(cluster.folder(), "rm -r data/n1/*");

@@ -16,7 +16,7 @@ import java.util.Map;
 /** What a real dashboard and its agent tell of their secrets: nothing, to whomever they answer. */
 class SecretsIT {
 
-    /** What looks like a variable is text. */
+    /** Contains what looks like variables, which must be treated as plain text. */
     private static final String SECRET = "a-secret-${that}-must-${HOME}-not-be-seen";
 
     private static final String TOKEN = "an-api-token-${that}-must-${HOME}-not-be-seen";

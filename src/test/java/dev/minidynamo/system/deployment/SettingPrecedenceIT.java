@@ -73,7 +73,10 @@ class SettingPrecedenceIT {
         cluster.close();
     }
 
-    /** Each row has the values in the dashboard and in the node. The first value wins. */
+    /**
+     * Each row lists a property's values from all sources, for the dashboard and for the node. The
+     * values are in order of precedence, so the first one wins.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

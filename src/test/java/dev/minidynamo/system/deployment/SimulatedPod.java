@@ -30,9 +30,11 @@ final class SimulatedPod {
     private RealProcess process;
 
     /**
-     * @param spec of the pod
-     * @param here what an address or path of the container is on this machine
-     * @param folder for its output, and with the names that it can look up
+     * Creates a pod that has not been started.
+     *
+     * @param spec the Kubernetes specification of the pod
+     * @param here translates an address or path of the container to one on this machine
+     * @param folder gets the pod's output, and has the host names that it can resolve
      */
     SimulatedPod(String name, JsonNode spec, UnaryOperator<String> here, Path folder) {
         this.name = name;
@@ -94,7 +96,7 @@ final class SimulatedPod {
         return process.exitStatus();
     }
 
-    /** Ends it as Kubernetes does; whether it ended in good order within the time that it has. */
+    /** Stops the pod as Kubernetes does. Returns whether it has ended within its grace period. */
     boolean stop() throws InterruptedException {
         if (process == null) {
             return true; // it was never started

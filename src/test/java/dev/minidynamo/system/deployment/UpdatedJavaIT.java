@@ -38,7 +38,9 @@ class UpdatedJavaIT {
         try {
             awaitStarts(1);
 
-            Files.delete(java.resolve("lib/jspawnhelper")); // a newer one would refuse this agent
+            // Simulates an update, after which the newer jspawnhelper would refuse to work for this
+            // agent.
+            Files.delete(java.resolve("lib/jspawnhelper"));
             agent.children().forEach(ProcessHandle::destroyForcibly);
             awaitStarts(2);
 

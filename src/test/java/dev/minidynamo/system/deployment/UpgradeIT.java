@@ -240,7 +240,7 @@ class UpgradeIT {
                                 == SiblingLimits.DEFAULT.maxValues();
                     });
 
-            // The reaper has one pass a minute.
+            // The nodes look for tombstones to remove only once a minute.
             cluster.await(
                     "all have agreed on a horizon",
                     Duration.ofMinutes(3),
@@ -250,7 +250,10 @@ class UpgradeIT {
         }
     }
 
-    /** n1 is new. The two others read its horizon in messages, and then n2 in its own folder. */
+    /**
+     * Only n1 is upgraded. The two old nodes first get its horizon in messages, and then n2 also
+     * reads it from its own folder.
+     */
     @Test
     @Tag("thorough")
     void nodesFromBeforeBatchesAcceptTheHorizonOfABackupAndValuesSetAside() throws Exception {
@@ -279,7 +282,8 @@ class UpgradeIT {
             assertThat(removalKnownTo(cluster, "n2")).isEqualTo(Horizon.LOST.removed());
             assertThat(cluster.folder().resolve("data/n2/set-aside")).isNotEmptyDirectory();
 
-            // A removal needs the consent of all, and is refused to a node without a horizon.
+            // A removal of tombstones needs the consent of all nodes, which a node without a
+            // horizon does not get.
             cluster.await(
                     "all have agreed on a horizon",
                     Duration.ofMinutes(3),
@@ -356,8 +360,8 @@ class UpgradeIT {
     }
 
     /**
-     * The folders of a release give the lines that its cluster gives; n1 has hints for n3, and n2
-     * has a snapshot.
+     * An export from the folders of a release must equal an export from its running cluster. In
+     * these folders, n1 has hints for n3, and n2 has a snapshot.
      */
     @ParameterizedTest
     @EnumSource(ReleasedJar.class)
@@ -386,7 +390,7 @@ class UpgradeIT {
             assertThat(folders).containsOnlyOnce("expiresAtMillis");
             release.saveFolders(data);
 
-            // Only the hints are left of what n3 has missed.
+            // With the hints of n1, the folder of n3 alone must give the writes that n3 has missed.
             ManualCommands.type(data, "cp -r n1/hints n3");
             assertThat(
                             command(
@@ -398,7 +402,10 @@ class UpgradeIT {
         }
     }
 
-    /** Older nodes tell a client only the remaining seconds, and the first two nothing. */
+    /**
+     * Removes the expiry times. Older nodes report only the remaining seconds, and the first two
+     * releases report no expiry at all.
+     */
     private static String withoutExpiry(String lines) {
         return lines.replaceAll(",\"expiresAtMillis\":\\d+", "");
     }

@@ -52,7 +52,7 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
     /** A paused event loop waits for this. */
     private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
 
-    /** Null for a command, and after the end. */
+    /** The Spring context of a server; null for a command, and after the server has ended. */
     private volatile ConfigurableApplicationContext context;
 
     /** Starts the run, which closes {@code output} at its end. */

@@ -31,6 +31,8 @@ final class HostedSpring implements SpringApplicationHook {
     private final ApplicationContextInitializer<ConfigurableApplicationContext> initializer;
 
     /**
+     * Creates the hook for one application.
+     *
      * @param initializer runs before the program's own initializers
      */
     HostedSpring(

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps a hosted node from serving sooner after its end than a new process could.
+ * Delays the restart of a hosted node, so that it is down at least as long as a real process would
+ * be.
  *
- * <p>A node restarts at the saved bound of its versions, which is up to three seconds ahead. Until
- * real time has reached that, a later write through another node can lose against an earlier one.
+ * <p>A restarted node continues at the saved upper bound of its timestamps, which is up to three
+ * seconds in the future. Until real time has reached that bound, a later write through another node
+ * can lose against an earlier write through this node.
  */
 final class RestartDelay implements SmartInitializingSingleton, DisposableBean {
 

@@ -186,7 +186,10 @@ class LessonsFolderIT {
         }
     }
 
-    /** What the JVM records of the first lives, in short. */
+    /**
+     * Records the first {@code most} of the {@link #RUNS} in this JVM, and returns a hash of each
+     * recording.
+     */
     private static List<String> hashes(int most) throws NoSuchAlgorithmException {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         List<String> hashes = new ArrayList<>();

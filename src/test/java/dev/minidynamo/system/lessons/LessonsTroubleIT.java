@@ -29,7 +29,10 @@ class LessonsTroubleIT {
 
     private static final Path FOLDER = Path.of("target/lessons").toAbsolutePath();
 
-    /** Refuses more addresses than Safari takes: a hundred in ten seconds. */
+    /**
+     * A script that limits changes of the page's address as Safari does: to a hundred in ten
+     * seconds.
+     */
     private static final String LIKE_SAFARI =
             """
             const written = [];
@@ -101,7 +104,8 @@ class LessonsTroubleIT {
                         empty -> empty.addInitScript("delete globalThis.WebAssembly"));
         seen(page.locator("#sentence")).containsText("This browser cannot run the lessons.");
         page.navigate(url + "?lesson=quorums");
-        seen(page.locator("#count")).containsText("1 of "); // a recording needs none
+        // A recorded lesson needs no WebAssembly.
+        seen(page.locator("#count")).containsText("1 of ");
     }
 
     @Test

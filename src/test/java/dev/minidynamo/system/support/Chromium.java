@@ -106,7 +106,7 @@ public final class Chromium implements AutoCloseable {
     }
 
     /**
-     * The same.
+     * Opens a page in a new browser context, after {@code prepare} has set it up.
      *
      * @param prepare gets the page while it is still empty
      */
@@ -151,7 +151,7 @@ public final class Chromium implements AutoCloseable {
         return open(url, new Browser.NewContextOptions());
     }
 
-    /** What is to be seen of an element; each assertion waits for it. */
+    /** Returns the assertions for an element. Each assertion waits until it holds. */
     public static LocatorAssertions seen(Locator element) {
         return PlaywrightAssertions.assertThat(element);
     }
@@ -166,7 +166,7 @@ public final class Chromium implements AutoCloseable {
         return scriptErrors;
     }
 
-    /** Why event streams ended that no page closed. */
+    /** Returns why event streams have ended, for those that their page did not close itself. */
     public List<String> brokenStreams() {
         return brokenStreams;
     }

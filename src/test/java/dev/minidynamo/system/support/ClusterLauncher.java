@@ -96,7 +96,9 @@ final class ClusterLauncher {
         }
     }
 
-    /** What runs another jar, or the one under test if that is null. */
+    /**
+     * Returns the Java arguments that run {@code jar}, or the program under test if that is null.
+     */
     private static List<String> program(@Nullable Path jar) {
         return jar == null ? RealProcess.unpacked() : List.of("-jar", jar.toString());
     }

@@ -26,7 +26,7 @@ public final class ClusterPlan {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:-BytecodeVerificationRemote");
 
-    /** These, and the options with which an agent starts its nodes. */
+    /** The options of {@link #QUICK_START}, and those with which an agent starts its nodes. */
     public static final List<String> JVM_FLAGS =
             Stream.concat(
                             QUICK_START.stream(),
@@ -69,8 +69,8 @@ public final class ClusterPlan {
     }
 
     /**
-     * The cluster's name and, where they are free, the ports of the cluster that runs without a
-     * nodes.json.
+     * Uses the name and, if they are free, the ports of the default cluster, which runs without a
+     * {@code nodes.json}.
      */
     public ClusterPlan asDelivered() {
         asDelivered = true;
@@ -107,7 +107,10 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Sets the clock of one node of {@link #start} off by some seconds, or right again by 0. */
+    /**
+     * Shifts the clock of one node by some seconds; 0 makes it correct again. Applies only to
+     * {@link #start}.
+     */
     public ClusterPlan clockOff(String id, int seconds) {
         if (seconds == 0) {
             ownEnvironment.remove(id);

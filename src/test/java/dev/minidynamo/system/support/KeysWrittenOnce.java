@@ -19,7 +19,7 @@ public final class KeysWrittenOnce {
         this.cluster = cluster;
     }
 
-    /** Writes a key through a node; the status, or 0 if there was no answer. */
+    /** Writes a key through a node. Returns the status, or 0 if there was no answer. */
     public int put(String node, int key) {
         try {
             int status = cluster.put(node, "key-" + key, "value-" + key);
@@ -36,7 +36,10 @@ public final class KeysWrittenOnce {
         return acknowledged.size();
     }
 
-    /** Reads every key that was acknowledged, each through another node than took it. */
+    /**
+     * Asserts that every acknowledged key can be read, each through a different node than it was
+     * written through.
+     */
     public void areAllThere() throws InterruptedException {
         Set<String> wrong = new ConcurrentSkipListSet<>();
         Integer[] keys = acknowledged.toArray(Integer[]::new);
@@ -57,7 +60,7 @@ public final class KeysWrittenOnce {
         assertThat(wrong).isEmpty();
     }
 
-    /** The node that clients send a key to; they take turns. */
+    /** Returns the node to which clients send a key. The keys are assigned to the nodes in turn. */
     public String nodeOf(int key) {
         return cluster.ids().get(key % cluster.ids().size());
     }

@@ -19,7 +19,7 @@ public final class ManualCommands {
 
     private ManualCommands() {}
 
-    /** The block that is marked so. */
+    /** Returns the code block of the manual whose opening fence has this mark, such as "sh tls". */
     public static String block(String mark) throws IOException {
         Matcher block =
                 Pattern.compile("(?s)```" + mark + "\n(.*?)```")

@@ -13,7 +13,9 @@ public final class ParallelClients {
 
     private ParallelClients() {}
 
-    /** Lets {@code count} threads do the same work, ten minutes at most; what one throws fails. */
+    /**
+     * Runs the same work in {@code count} threads. Fails if a thread throws, or after ten minutes.
+     */
     public static void inParallel(int count, Runnable work) throws InterruptedException {
         Set<String> thrown = new ConcurrentSkipListSet<>();
         ExecutorService threads = Executors.newFixedThreadPool(count);

@@ -22,7 +22,10 @@ public final class PathProxy implements AutoCloseable {
 
     private static final String PATH = "/lab";
 
-    /** What the client or the server of the JDK sets by itself. */
+    /**
+     * The headers that the JDK's client or server sets by itself, and that are therefore not
+     * copied.
+     */
     private static final Set<String> OWN = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
     static {

@@ -348,7 +348,7 @@ public final class RealCluster implements AutoCloseable {
         return metric(name, ids().stream().filter(this::alive).toList());
     }
 
-    /** The same over the given nodes. */
+    /** The sum of a metric over all its labels and the given nodes. */
     public double metric(String name, List<String> nodes) {
         return http.metric(name, nodes.stream().map(this::url).toList());
     }
@@ -376,13 +376,16 @@ public final class RealCluster implements AutoCloseable {
         launch(id);
     }
 
-    /** Lets a member hand over what it holds and end; {@code via} is asked to see to it. */
+    /**
+     * Asks the node {@code via} to make a member leave the ring. The member hands over its data and
+     * ends.
+     */
     public void leave(String id, String via) {
         String url = url(via) + "/admin/ring/nodes/" + id;
         await(id + " may leave", () -> send("DELETE", url, null).statusCode() == 200);
     }
 
-    /** A node that has left the ring is none of the cluster's any more. */
+    /** Waits until a node that has left the ring has ended, and removes it from this cluster. */
     public void awaitGone(String id) {
         process(id).exitStatus();
         ports.remove(id);

@@ -24,6 +24,8 @@ public final class TestRequests implements AutoCloseable {
     private final @Nullable String secret;
 
     /**
+     * Creates a client.
+     *
      * @param secret sent with each request; null if there is none
      */
     public TestRequests(@Nullable String secret) {

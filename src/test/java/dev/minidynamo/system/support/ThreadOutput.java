@@ -44,8 +44,9 @@ public final class ThreadOutput extends PrintStream {
             try {
                 (own == null ? others : own).write(bytes, from, length);
             } catch (IOException closed) {
-                // A thread has outlived its program. All programs share this stream, and a command
-                // would take the error for a closed pipe of its own.
+                // A thread has outlived its program, whose output is closed. The error is ignored
+                // because all programs share this stream, and another command would conclude that
+                // its own pipe is closed.
             }
         }
     }

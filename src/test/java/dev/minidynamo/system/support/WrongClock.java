@@ -27,7 +27,8 @@ public final class WrongClock {
                 "%+ds".formatted(seconds),
                 "FAKETIME_DONT_FAKE_MONOTONIC",
                 "1",
-                "NO_FAKE_STAT", // or Java takes the jar for changed, and ignores its cache
+                // Otherwise Java would consider the jar changed, and ignore its class cache.
+                "NO_FAKE_STAT",
                 "1",
                 "FAKETIME_FORCE_MONOTONIC_FIX",
                 "0"); // or every wait of the process lasts longer
