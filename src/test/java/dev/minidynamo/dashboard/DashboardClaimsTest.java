@@ -98,10 +98,10 @@ class DashboardClaimsTest {
         start(members, random.nextInt(4) == 0 ? QuorumMode.STRICT : QuorumMode.SLOPPY);
         int first = random.nextInt(members);
         for (int i = 0, faults = 1 + random.nextInt(members - 1); i < faults; i++) {
+            // JOINING can only be the first fault, because a node can join only a
+            // healthy cluster.
             int kinds =
                     Fault.values().length
-                            // JOINING can only be the first fault, because a node can join only a
-                            // healthy cluster.
                             - (i == 0 ? 0 : 1);
             inject(Fault.values()[random.nextInt(kinds)], (first + i) % members, members);
         }

@@ -140,9 +140,9 @@ public final class CopyPoller {
             KeyCopyComparison copies = unselected.compare(key, ring);
             if (TrafficKeys.contains(key) && copies.isGone()) {
                 changed.remove(key);
+                // The traffic generator deletes its keys when it stops. Rows with these
+                // deletes would look like the effect of a fault.
                 rowSelector.remove(
-                        // The traffic generator deletes its keys when it stops. Rows with these
-                        // deletes would look like the effect of a fault.
                         key);
             } else if (copies.isNowhere()) {
                 changed.remove(key);

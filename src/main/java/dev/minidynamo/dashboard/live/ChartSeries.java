@@ -97,9 +97,9 @@ public final class ChartSeries {
             }
             known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
+                // Otherwise the node's next request rate would be averaged over the whole
+                // outage.
                 previousReports.remove(
-                        // Otherwise the node's next request rate would be averaged over the whole
-                        // outage.
                         id);
             } else if (node.answering()) {
                 NodeReport previous = previousReports.put(id, now);
