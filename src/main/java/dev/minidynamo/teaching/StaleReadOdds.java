@@ -37,7 +37,9 @@ public record StaleReadOdds(List<Moment> moments) {
     /** Enough points to show the shape of the curve. */
     private static final int MOMENTS = 16;
 
-    /** Few for each moment, because the visitor waits for the result. */
+    /**
+     * The number of reads for each moment. It is small, because the visitor waits for the result.
+     */
     private static final int RUNS = 15;
 
     /** Lets the nodes start and exchange their first heartbeats. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 public interface CartNode {
 
     /**
-     * One value of a cart. Its writer and counter tell its write from all others of this key.
+     * One value of a cart. The writer and the counter together identify its write among all writes of this key.
      *
      * @param value the value as the client gave it
      * @param writer the node that the client asked
@@ -35,7 +35,10 @@ public interface CartNode {
         }
     }
 
-    /** Waits one second for the result of a read. Only the first call counts. */
+    /**
+     * A client that waits one second for the result of a read. Only the first result that you
+     * report counts.
+     */
     interface CartClient {
         /**
          * Reports the values of all siblings, in any order; none if nobody has written the cart.
@@ -52,7 +55,7 @@ public interface CartNode {
     }
 
     /**
-     * Writes a value, which replaces exactly those that the client has read.
+     * Writes a value, which replaces exactly the values that the client has read.
      *
      * @param context what this client has got with its last read, from any node; empty if there was
      *     none

@@ -18,11 +18,12 @@ import java.util.TreeMap;
 final class CheckedCartRequest extends CheckedCourseRequest implements CartNode.CartClient {
 
     /**
-     * The answer to a read, and what a write that builds on it replaces. The last two differ only
-     * if several writes have the same value, so that the grader cannot tell which one was read.
+     * The answer to a read, and the values that a later write with its context replaces. {@code
+     * mayReplace} and {@code mustReplace} describe the same writes, unless several writes have the
+     * same value. Then the grader cannot tell which of these writes was read.
      *
-     * @param mayReplace the values that were read, and all that these may have replaced
-     * @param mustReplace the writes that were certainly read, and all that these must replace
+     * @param mayReplace the values that were read, and all values that they may have replaced
+     * @param mustReplace the writes that were certainly read, and all writes that they must replace
      */
     record Reading(
             List<String> siblings,

@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the promises about the carts of step 7. It trusts no clock of the student: a value
- * replaces another one only if its shopper had read that one, or one that replaces it.
+ * Checks the promises about the carts of step 7. It does not rely on the student's vector clocks. A
+ * value replaces another value only if the shopper who wrote it had read the other value, or a
+ * value that replaces the other value.
  */
 final class CourseCartChecker {
 
@@ -37,7 +38,7 @@ final class CourseCartChecker {
         this.cluster = cluster;
     }
 
-    /** Returns these values, and all that they may have replaced. */
+    /** Returns the given values, and all values that they may have replaced. */
     Set<String> coveredBy(String key, List<String> values) {
         Set<String> covered = replacedBy(key, values);
         covered.addAll(values);
@@ -52,7 +53,10 @@ final class CourseCartChecker {
         return replaced;
     }
 
-    /** Returns the writes that alone have one of these values, and all that they must replace. */
+    /**
+     * Returns the writes of the given values, and all writes that these writes must replace. Skips
+     * a value that was written more than once, because its write cannot be identified.
+     */
     Set<CheckedCartRequest> tracedFrom(String key, List<String> values) {
         Set<CheckedCartRequest> traced = new HashSet<>();
         for (String value : values) {
@@ -77,7 +81,11 @@ final class CourseCartChecker {
                 .toList();
     }
 
-    /** Checks the values of a read or of a disk; {@code who} is such as "n1 reads". */
+    /**
+     * Checks the siblings that a read has returned or that a disk holds.
+     *
+     * @param who the beginning of the error message, such as "n1 reads"
+     */
     void checkSiblings(String who, String key, List<String> values) {
         for (String value : values) {
             List<CheckedCartRequest> writes = writesOf(key, value);
@@ -146,7 +154,7 @@ final class CourseCartChecker {
     /**
      * Checks that all owners of a cart have the same siblings.
      *
-     * @param when the time that they have had, as the beginning of a sentence
+     * @param when the beginning of the error message, which says how long the nodes have had to converge
      */
     void checkConverged(String key, String when) {
         CourseMachine first = cluster.machines.getFirst();

@@ -9,8 +9,8 @@ interface CourseCheck {
     void run(StudentCodeInvoker code, CourseRunObserver observer);
 
     /**
-     * Returns the length of the story, in actions. A check without a story to watch counts as the
-     * longest.
+     * Returns the length of this check's story, which is the sequence of requests and faults that
+     * the student is shown if it fails. A check without such a story counts as the longest.
      */
     default int length() {
         return Integer.MAX_VALUE;
@@ -21,7 +21,10 @@ interface CourseCheck {
         return this;
     }
 
-    /** Runs this check, and returns the broken promise. Throws one that allows no further run. */
+    /**
+     * Runs this check, and returns the failure if there is one. A failure after which the student's
+     * class cannot be run again is thrown instead.
+     */
     default Optional<CourseCheckFailedError> failure(
             StudentCodeInvoker code, CourseRunObserver observer) {
         try {

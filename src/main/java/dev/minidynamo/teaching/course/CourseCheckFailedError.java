@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.course;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Ends a run. It is an error, so that it passes a student's {@code catch (Exception e)}. */
+/** Ends a run. It is an error, so that it is not caught by a student's {@code catch (Exception e)}. */
 final class CourseCheckFailedError extends AssertionError {
 
     static final String GRADER_PACKAGES = "dev.minidynamo.";
@@ -24,7 +24,10 @@ final class CourseCheckFailedError extends AssertionError {
         super("Broken promise \"" + title + "\": " + sentence);
     }
 
-    /** Takes the student's line from another stack than the one on which this error was made. */
+    /**
+     * Replaces the stack trace of this error, so that the student's line is taken from {@code
+     * stack}.
+     */
     CourseCheckFailedError at(StackTraceElement[] stack) {
         setStackTrace(stack);
         return this;

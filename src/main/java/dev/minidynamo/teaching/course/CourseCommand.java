@@ -45,7 +45,7 @@ final class CourseCommand {
         }
         ScopedValue.where(NAMED, classes).run(() -> runMain(classes, options));
 
-        // The file has no main method, or that does not call grade.
+        // This is reached only if the file has no main method, or if its main method does not call grade.
         Optional<Class<? extends CourseNode>> node = StudentClass.firstNodeIn(classes);
         if (node.isEmpty()) {
             System.err.println(file.getFileName() + " has no class that extends CourseNode.");
@@ -54,7 +54,10 @@ final class CourseCommand {
         gradeAndExit(StudentClass.constructorOf(node.get()), classes, options);
     }
 
-    /** The student's main method may try things out, or choose arguments for a constructor. */
+    /**
+     * Runs the student's main method, if there is one, because it may try things out or choose
+     * arguments for the node's constructor.
+     */
     private static void runMain(List<Class<?>> classes, String[] options) {
         Optional<Method> main =
                 classes.stream()
@@ -97,7 +100,10 @@ final class CourseCommand {
                         || List.of(method.getParameterTypes()).equals(List.of(String[].class)));
     }
 
-    /** Carries out {@link CourseNode#grade}. Without a named file, it grades that of the caller. */
+    /**
+     * Implements {@link CourseNode#grade}. If the command line names no file, the caller's file is
+     * graded.
+     */
     static void gradeAndExit(Supplier<CourseNode> factory, String[] options) {
         gradeAndExit(factory, NAMED.isBound() ? NAMED.get() : classesOfCaller(), options);
     }
@@ -120,7 +126,8 @@ final class CourseCommand {
         PrintStream studentOutput = new PrintStream(code.output, true, out.charset());
         System.setOut(studentOutput);
         System.setErr(studentOutput);
-        System.setIn(InputStream.nullInputStream()); // a read would wait without a word
+        // Otherwise, student code that reads the input would block without any message.
+        System.setIn(InputStream.nullInputStream());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> reportExit(code, out)));
         Path replayFile = Path.of("target", "course.json");
         try {

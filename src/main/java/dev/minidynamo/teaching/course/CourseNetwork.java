@@ -32,7 +32,10 @@ final class CourseNetwork {
     /** Ends a run in which nodes answer each other for ever. */
     private static final int MAX_MESSAGES = 20_000;
 
-    /** Leaves most exchanges whole, so that a loss also hits the later steps of a comparison. */
+    /**
+     * A lossy link loses one in this many messages. Most messages still arrive, so that a
+     * comparison gets far enough for a loss to hit its later steps too.
+     */
     private static final int MESSAGES_PER_LOSS = 5;
 
     private static final StackTraceElement[] UNKNOWN_LINE = {};
@@ -211,7 +214,8 @@ final class CourseNetwork {
                 });
     }
 
-    @SuppressWarnings("NullAway") // a student who sends null gets it, and fails in answer
+    // If a student sends null, the student's answer method gets null and fails there.
+    @SuppressWarnings("NullAway")
     private static @Nullable Object answerOf(CourseNode node, StudentMessage request) {
         return node.answer((Record) request.body);
     }
@@ -249,7 +253,10 @@ final class CourseNetwork {
                 : start + ", as the answer to " + describe(transfer.answerTo, transfer.to) + ".";
     }
 
-    /** Says so if the question cannot belong to the last request of a client to the asker. */
+    /**
+     * Describes a request between nodes. If the asking node has received a client's request since
+     * it sent this one, the text says so, because the answer then belongs to an earlier request.
+     */
     private String describe(Question question, CourseMachine asker) {
         return question.content
                 + cluster.history

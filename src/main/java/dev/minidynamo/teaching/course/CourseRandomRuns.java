@@ -27,21 +27,28 @@ import java.util.stream.Stream;
 
 /**
  * The runs of a step that consist of random requests and faults. Each run first draws its own
- * number of keys, sort of values and kinds of faults, because a mistake often needs much of one
- * thing and none of another.
+ * number of keys, sort of values and kinds of faults, because a mistake often shows only if one kind of action is frequent and another kind is absent.
  */
 final class CourseRandomRuns {
 
     /** Enough for faults to overlap, and few enough to shorten a failed run quickly. */
     private static final int ACTIONS_PER_RUN = 30;
 
-    /** One run of so many has no fault, because some promises hold only until the first one. */
+    /**
+     * One in this many runs has no fault, because some promises hold only until the first fault.
+     */
     private static final int RUNS_PER_FAULTLESS_RUN = 10;
 
-    /** One run of so many has a hundred keys, which takes about as long as all the others. */
+    /**
+     * One in this many runs has a hundred keys. Such a run takes about as long as all the others
+     * together.
+     */
     private static final int RUNS_PER_LARGE_RUN = 20;
 
-    /** Pauses below these hit the same millisecond, a message on its way, and a timeout. */
+    /**
+     * The upper limits of short pauses. They let an action happen in the same millisecond as the
+     * previous action, while a message is in transit, or before a timeout.
+     */
     private static final List<Integer> OVERLAP_MILLIS = List.of(1, 20, 130);
 
     private static final int MAX_PAUSE_MILLIS = 600;
@@ -57,7 +64,7 @@ final class CourseRandomRuns {
     private final int keys;
     private final Values values;
 
-    /** The node that gets more faults than the others, so that they add up. */
+    /** The node that gets more faults than the others, so that several faults hit the same node. */
     private final int unlucky;
 
     private final List<Kind> kinds;
@@ -102,7 +109,10 @@ final class CourseRandomRuns {
         };
     }
 
-    /** A slow link would leave a deep Merkle tree too little time. */
+    /**
+     * Returns the kinds of faults in this step. The step about anti-entropy has no slow links,
+     * because they would leave too little time to compare a deep Merkle tree.
+     */
     private List<Kind> faults() {
         List<Kind> faults = new ArrayList<>(List.of(CRASH, CRASH, ISOLATE, CUT, LOSE_MESSAGES));
         faults.addAll(
@@ -129,7 +139,10 @@ final class CourseRandomRuns {
         return new CourseConvergenceCheck(step, actions, true, random.nextInt(step.nodes()));
     }
 
-    /** Half of the actions overlap the one before: its key again, or a fault of its node. */
+    /**
+     * Draws an action of this kind. Half of the actions overlap the previous action: they follow
+     * after a short pause, use the same key, and sometimes concern the same node.
+     */
     private CourseRequestOrFault action(Kind kind) {
         int node = oneOf(kind == START ? down : up);
         if (kind != START && !kind.isRequest() && up.contains(unlucky) && random.nextInt(2) == 0) {
@@ -162,8 +175,9 @@ final class CourseRandomRuns {
     }
 
     /**
-     * With W = 2, only one disk may be lost. One long time and one slow link are enough for a run.
-     * Without versions, a key is written only once.
+     * Whether {@code next} must not be in the same run as {@code earlier}. With W = 2, only one
+     * disk may be lost. One jump in time, one slow link and one write of many keys are enough for a
+     * run. Before the step that introduces versions, each key is written only once.
      */
     private boolean excludes(CourseRequestOrFault earlier, CourseRequestOrFault next) {
         return earlier.kind() == next.kind()

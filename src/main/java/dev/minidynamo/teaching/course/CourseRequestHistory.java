@@ -12,11 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The requests of one run, and which values are older than others.
+ * Records the requests of one run, and decides which values are older than others.
  *
- * <p>It trusts no timestamp of the student: a value is older than a write only if its own write had
- * succeeded before that one began. If several writes have the same value, it counts as that of the
- * newest. Null stands for the empty key at the beginning, and for every delete.
+ * <p>It does not rely on the student's timestamps. A value is older than a write only if the write
+ * of the value had succeeded before the other write began. If several writes have the same value,
+ * the newest of them counts. The value null stands for a key that has not been written yet, and for
+ * every delete.
  */
 final class CourseRequestHistory {
 
@@ -40,7 +41,7 @@ final class CourseRequestHistory {
         return List.copyOf(writesByKey.keySet());
     }
 
-    /** Returns whether a client has asked for this value. */
+    /** Returns whether a client has sent a write of this value. Null always counts as real. */
     boolean isReal(String key, @Nullable String value) {
         return value == null || writesOf(key, value).findAny().isPresent();
     }

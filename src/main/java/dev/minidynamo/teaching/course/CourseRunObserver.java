@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.course;
 
-/** Is told what happens in a run. */
+/** Receives the events of a run. */
 interface CourseRunObserver {
 
     /** For the many runs that nobody will look at. */

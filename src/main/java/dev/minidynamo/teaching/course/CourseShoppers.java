@@ -44,8 +44,9 @@ final class CourseShoppers {
     }
 
     /**
-     * A put adds the item, and a delete takes all others out. A shopper writes twice without a read
-     * only if the other one would have to do so too, because that story is harder to follow.
+     * Returns a shopper's write. A put adds the item to the cart, and a delete replaces all items
+     * with it. If the chosen shopper has already written since the last read, the other shopper
+     * writes instead, because two writes without a read between them are harder to follow.
      */
     CheckedCartRequest write(
             CourseRequestOrFault action, CourseMachine machine, String key, String item) {

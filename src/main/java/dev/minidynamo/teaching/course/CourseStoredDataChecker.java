@@ -48,12 +48,18 @@ final class CourseStoredDataChecker {
         this.cluster = cluster;
     }
 
-    /** Ends the checks after each event, for a run whose keys are not those of the clients. */
+    /**
+     * Turns off the checks after each event. This is for runs whose writes are not recorded in the
+     * history of requests.
+     */
     void stopWatching() {
         watching = false;
     }
 
-    /** Returns whether the disk of a machine says anything about a key. */
+    /**
+     * Returns whether a machine may have data about a key: it owns the key, or has had a hint for
+     * it.
+     */
     boolean canKnow(CourseMachine machine, String key) {
         return cluster.owners(key).contains(machine) || hinted.contains(new Slot(machine, key));
     }
@@ -72,9 +78,8 @@ final class CourseStoredDataChecker {
     }
 
     private boolean keeps(CourseMachine machine, CheckedCourseRequest write) {
-        checkChanges(machine); // a misplaced copy has a better sentence than a missing one
-        // A missing copy counts as a tombstone here. The story in which the value returns is
-        // better.
+        // This check comes first, because "the copy is on the wrong node" helps the student more than "the copy is missing". Below, a missing copy counts as a tombstone. A student who stores no tombstones then fails in a run in which the deleted value returns, which is easier to understand.
+        checkChanges(machine);
         boolean inCopies =
                 cluster.owners(write.key).contains(machine)
                         && !isOlder(machine.copies.get(write.key), write);
@@ -84,7 +89,10 @@ final class CourseStoredDataChecker {
                         .anyMatch(entry -> !isOlder(entry.getValue(), write));
     }
 
-    /** A copy cannot be from a write that began after it had appeared, even with the same value. */
+    /**
+     * Whether a copy is certainly older than a write. The copy cannot come from a write that began
+     * after the copy had first appeared on a disk, even if that write has the same value.
+     */
     private boolean isOlder(@Nullable Copy copy, CheckedCourseRequest write) {
         if (copy == null) {
             return cluster.history.isOlder(null, write);
@@ -113,7 +121,8 @@ final class CourseStoredDataChecker {
                 }
             });
             lastHints.put(machine, new LinkedHashMap<>(machine.hints));
-            if (cluster.step == CourseStep.HINTS) { // later, an owner can lose its disk
+            // In the next step an owner can lose its disk, so this check would be wrong there.
+            if (cluster.step == CourseStep.HINTS) {
                 before.forEach((hint, copy) -> {
                     if (!copy.equals(machine.hints.get(hint))) {
                         checkNotDropped(machine, hint, copy);
@@ -153,7 +162,7 @@ final class CourseStoredDataChecker {
         }
         checkReal(machine, hint.key(), copy);
         hinted.add(new Slot(machine, hint.key()));
-        // A coordinator or an owner may note a write as hints until the owners have confirmed it.
+        // Even without a fault, a coordinator or an owner may store a write as hints until the owners have confirmed it.
         if (!cluster.hadFault()
                 && !cluster.owners(hint.key()).contains(machine)
                 && !cluster.history.hasCoordinated(machine, hint.key())) {
@@ -172,7 +181,10 @@ final class CourseStoredDataChecker {
         firstSeen.putIfAbsent(new KeyedCopy(key, copy), cluster.history.nextMoment());
     }
 
-    /** A hint may go only if its owner, or another hint for it, has this value or a newer one. */
+    /**
+     * Checks that a hint was removed or replaced only if its owner, or another hint for the same
+     * owner and key, has this value or a newer one.
+     */
     private void checkNotDropped(CourseMachine holder, Hint hint, Copy copy) {
         Stream<@Nullable String> values =
                 Stream.concat(
@@ -250,8 +262,8 @@ final class CourseStoredDataChecker {
     }
 
     /**
-     * Checks what hints alone can do. They cannot complete a write that has failed, or whose
-     * coordinator has crashed before it had left them.
+     * Checks that hints have brought each complete write to all owners of a key. Hints cannot do so
+     * for a write that has failed, or whose coordinator crashed before it had stored the hints.
      */
     void checkHandedOff(String key, String when) {
         checkOwnersHave(key, CheckedCourseRequest::isComplete, when);
@@ -263,7 +275,7 @@ final class CourseStoredDataChecker {
     /**
      * Checks that all owners of a key have the same, newest value.
      *
-     * @param when the time that they have had, as the beginning of a sentence
+     * @param when the beginning of the error message, which says how long the nodes have had to converge
      */
     void checkConverged(String key, String when) {
         checkOwnersHave(key, CheckedCourseRequest::hasSucceeded, when);

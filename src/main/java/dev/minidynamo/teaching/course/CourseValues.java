@@ -6,7 +6,10 @@ import java.util.List;
 /** The values that clients write, and how a story shows them. */
 final class CourseValues {
 
-    /** Values that a node could mistake for a mark or a separator of its own, or could tidy up. */
+    /**
+     * Values that a student's node could mistake for one of its own markers or separators, or could
+     * alter, for example by trimming them.
+     */
     static final List<String> UNUSUAL =
             List.of(
                     "",
@@ -27,7 +30,9 @@ final class CourseValues {
 
     private CourseValues() {}
 
-    /** Returns another plain word for each number from 0 on. */
+    /**
+     * Returns the plain word with this number. Numbers start at 0, and each has a different word.
+     */
     static String plain(CourseStep step, int number) {
         List<String> words = step == CourseStep.CARTS ? ITEMS : DISHES;
         int round = number / words.size();

@@ -47,7 +47,9 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
     private final ReplayRecordingBuilder builder;
     private final List<String> keys;
 
-    /** For each number of a version that is a cart, its clock as the player writes it. */
+    /**
+     * The vector clock of each cart as the player shows it, by the number of the cart's version.
+     */
     private final Map<Integer, String> clocks = new HashMap<>();
 
     private String shownKey;
@@ -128,7 +130,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
     @Override
     public Runnable sent(CourseNetwork.Transfer transfer) {
         StudentMessage content = transfer.content();
-        if (transfer.from() == transfer.to()) { // the picture has no way from a node to itself
+        // The picture cannot show a message from a node to itself.
+        if (transfer.from() == transfer.to()) {
             return () -> builder.addSentence(transfer.to() + " gets “" + content + "” from itself");
         }
         Optional<String> value =
@@ -220,15 +223,18 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         return new NodeId(writer != null && cluster.names.contains(writer) ? writer : "unknown");
     }
 
-    /** The player takes a value with control characters for the number of a request. */
+    /**
+     * Returns a cell with the value, in which control characters are replaced. Otherwise, the
+     * recording would treat it as a value of a random scenario, and show a request number instead.
+     */
     private static Cell.Live live(Version version, String value) {
         byte[] bytes = value.replaceAll("\\p{Cntrl}", "?").getBytes(UTF_8);
         return new Cell.Live(version, bytes, "", Cell.NEVER);
     }
 
     /**
-     * The table would count the writes that it knows, but the picture must show the student's
-     * clocks.
+     * Returns the recorded versions, with the student's own vector clocks for carts. They replace
+     * the clocks that the version table computes from the writes that it knows.
      */
     private List<Recording.Version> recordedVersions() {
         List<Recording.Version> list = new ArrayList<>(versions.list());
@@ -276,7 +282,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         beginStep(story.isEmpty() ? broken.situation : String.join(" ", story), "the run ends");
         PuzzleOrRuleVerdict finding =
                 new PuzzleOrRuleVerdict(builder.events.size() - 1, broken.sentence());
-        cluster.end(); // or the messages that are on their way would look lost
+        cluster.end(); // Otherwise, the messages that are still in transit would look lost.
         builder.end(builder.events.size() - 1, "");
         Recording recording =
                 new Recording(

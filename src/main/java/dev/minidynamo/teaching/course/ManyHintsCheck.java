@@ -14,10 +14,17 @@ import java.util.stream.IntStream;
 /** Checks that an owner gets all writes of an outage in time, however many hints they need. */
 record ManyHintsCheck() implements CourseCheck {
 
-    /** More than a student would allow one node to keep. */
+    /**
+     * The number of writes during the outage. It is higher than any limit that a student is likely
+     * to set on the hints of one node.
+     */
     private static final int WRITES = 1_100;
 
-    /** Among so many keys, about {@link #WRITES} have one owner and one fallback in common. */
+    /**
+     * The number of keys from which the check picks those to write. It needs about {@link #WRITES}
+     * keys that all have the crashed node as an owner and the same first fallback, so that this
+     * fallback gets all the hints.
+     */
     private static final int CANDIDATES = 8_000;
 
     @Override
@@ -70,7 +77,11 @@ record ManyHintsCheck() implements CourseCheck {
                 .toList();
     }
 
-    /** Each hint may be offered ten times a second, which is no endless loop. */
+    /**
+     * Advances the time, and resets the count of messages in each millisecond. Nodes may offer each
+     * hint ten times a second, and the grader must not mistake these many messages for an endless
+     * loop.
+     */
     private static void advance(CourseCluster cluster, int millis) {
         for (int i = 0; i < millis; i++) {
             cluster.network.resetMessageCount();

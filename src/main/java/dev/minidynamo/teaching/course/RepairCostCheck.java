@@ -27,7 +27,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
     /** So many that sending all keys costs far more than a walk down a tree. */
     private static final int KEYS = 2_000;
 
-    /** These reveal a stored hash that still contains replaced copies. */
+    /**
+     * The number of keys that clients overwrite or delete. They reveal a node whose stored hashes
+     * still include the replaced copies.
+     */
     private static final int OVERWRITTEN_KEYS = 200;
 
     /** Lets each node begin several comparisons. */
@@ -35,7 +38,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
 
     private static final String MISSING = "key7";
 
-    /** The time in which comparisons end that were running when the key arrived. */
+    /**
+     * The time after the repair of the missing key in which comparisons that were already running
+     * may still send copies.
+     */
     private static final int WALK_MILLIS = 400;
 
     enum Origin {
@@ -68,7 +74,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
         watchRepair(cluster, damaged);
     }
 
-    /** Takes away the last difficulty if the check fails without it, so that it names the cause. */
+    /**
+     * Returns the next easier variant of this check if that fails too, so that the error message
+     * points to the real cause.
+     */
     @Override
     public CourseCheck shortened(StudentCodeInvoker code) {
         CourseCheck easier =
@@ -141,7 +150,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
         machine.start(); // a constructor may read the disk
     }
 
-    /** Finds stored hashes that do not follow the copies, which one node then computes anew. */
+    /**
+     * Overwrites and deletes some keys. If the nodes do not update their stored hashes correctly,
+     * these then differ from the hashes that the restarted node computes from its disk.
+     */
     private static void overwrite(CourseCluster cluster) {
         cluster.advance(600); // past the first comparison
         for (int number = KEYS - OVERWRITTEN_KEYS; number < KEYS; number++) {

@@ -31,7 +31,10 @@ record RepeatabilityCheck() implements CourseCheck {
         }
     }
 
-    /** Comes first, because a real clock makes other checks fail by chance. */
+    /**
+     * Returns 0, so that this failure is shown before all others. Code that uses the real clock
+     * makes other checks fail by chance.
+     */
     @Override
     public int length() {
         return 0;
@@ -46,7 +49,8 @@ record RepeatabilityCheck() implements CourseCheck {
             cluster.advance(CheckedCourseRequest.TIMEOUT_MILLIS);
         } catch (CourseCheckFailedError broken) {
             if (broken.canBeRepeated) {
-                return List.of(); // another check tells this with a story
+                // Another check reports this failure, together with the actions that lead to it.
+                return List.of();
             }
             throw broken;
         }

@@ -32,8 +32,9 @@ import java.util.concurrent.atomic.AtomicReference;
 final class StaticFieldWatcher {
 
     /**
-     * A change that is undone later shows only between two calls. The checks after each call end
-     * when they have read so many values in a step, so that large constants cost little time.
+     * The maximum number of values that the checks after each call read in one step, so that large
+     * constants cost little time. These checks are needed because a change that is undone later
+     * would not be visible at the end of the run.
      */
     private static final int MAX_VALUES_PER_STEP = 500_000;
 

@@ -39,8 +39,10 @@ record StudentClass(Class<?> type, Supplier<CourseNode> factory, String announce
     }
 
     /**
-     * Does not run the student's constructor, because that of CourseNode refuses first. The factory
-     * may do with this exception what it likes.
+     * Returns the class of the nodes that a factory makes, by calling it outside a cluster. The
+     * constructor of CourseNode then records the class and throws an exception, so the student's
+     * constructor does not run. It does not matter whether the factory catches or wraps this
+     * exception.
      */
     private static Class<?> typeOf(Supplier<CourseNode> factory) {
         List<Class<?>> constructed = new ArrayList<>();
@@ -57,7 +59,7 @@ record StudentClass(Class<?> type, Supplier<CourseNode> factory, String announce
         return constructed.getFirst();
     }
 
-    /** Is told the class of a node that was to be constructed outside a cluster. */
+    /** Records the class of a node whose construction was attempted outside a cluster. */
     static void noteConstruction(Class<?> type) {
         if (CONSTRUCTED.isBound()) {
             CONSTRUCTED.get().add(type);

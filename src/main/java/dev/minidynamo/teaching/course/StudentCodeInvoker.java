@@ -49,7 +49,10 @@ final class StudentCodeInvoker {
 
     private volatile @Nullable CourseCheckFailedError brokenByOtherThread;
 
-    /** Describes the running call. It is another object for each call. */
+    /**
+     * Describes the running call. Each call has its own object, so the supervising thread can tell
+     * calls apart.
+     */
     private volatile @Nullable Supplier<String> running;
 
     /** The thread that may call the student's code. */
@@ -86,7 +89,10 @@ final class StudentCodeInvoker {
         requireNonNull(staticFields).beginStep();
     }
 
-    /** Performs one run. A changed static field or a thread is reported instead of its effects. */
+    /**
+     * Performs one run. If the student's code has changed a static field or used its own thread,
+     * reports that instead of any failure that it may have caused.
+     */
     void run(boolean shown, Runnable run) {
         output.beginRun(shown);
         try {
@@ -115,7 +121,8 @@ final class StudentCodeInvoker {
      */
     <T> T call(Supplier<String> situation, Supplier<T> code) {
         if (!Thread.currentThread().equals(supervised)) {
-            throw new CancellationException(); // it was reported as stuck, and has returned
+            // This thread was reported as stuck, and has continued since.
+            throw new CancellationException();
         }
         Supplier<String> outer = running;
         running = situation;

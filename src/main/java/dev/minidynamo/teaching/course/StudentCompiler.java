@@ -187,7 +187,10 @@ final class StudentCompiler extends ForwardingJavaFileManager<JavaFileManager> {
             return decode(Files.readAllBytes(file));
         }
 
-        /** A copy of a file may keep the name of its class. */
+        /**
+         * Accepts any class name, because a student who copies a file may not rename the class in
+         * it.
+         */
         @Override
         public boolean isNameCompatible(String simpleName, Kind kind) {
             return kind == Kind.SOURCE && !simpleName.endsWith("-info");

@@ -11,7 +11,10 @@ import java.util.Map;
 /** Turns anything that a student's code throws into a broken promise with the student's line. */
 final class StudentExceptionExplainer {
 
-    /** Java omits the stack and the message of an exception that is thrown often. */
+    /**
+     * For each class of exception, the last one that had a stack trace. The JVM omits the stack
+     * trace and the message of an exception that is thrown often.
+     */
     private final Map<Class<?>, Throwable> lastWithStack = new HashMap<>();
 
     CourseCheckFailedError explain(Throwable wrapped) {
@@ -50,7 +53,10 @@ final class StudentExceptionExplainer {
         return wraps && cause != null ? unwrap(cause) : thrown;
     }
 
-    /** Java numbers the variables of code that was compiled without their names. */
+    /**
+     * Returns the text of an exception. If the code was compiled without the names of variables,
+     * Java prints numbers such as {@code <local4>}, which are replaced by "a variable".
+     */
     private static String describe(Throwable thrown) {
         try {
             return thrown.toString()

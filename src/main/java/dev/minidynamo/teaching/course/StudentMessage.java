@@ -98,7 +98,10 @@ final class StudentMessage {
         }
     }
 
-    /** Most messages have only such parts, and need not be read again when they arrive. */
+    /**
+     * Whether a part of a message certainly cannot change. Most messages have only such parts, and
+     * need not be checked for changes when they arrive.
+     */
     private static boolean isFixed(@Nullable Object part) {
         return switch (part) {
             case null -> true;

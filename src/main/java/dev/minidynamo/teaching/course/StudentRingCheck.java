@@ -51,7 +51,10 @@ record StudentRingCheck(int nodes) implements CourseCheck {
         }
     }
 
-    /** Begins with both ends of the ring, where it has to close. */
+    /**
+     * Returns the position of a sample. The first two samples are the lowest and the highest
+     * position, where the ring wraps around.
+     */
     private static long positionOf(int sample) {
         return sample < 2 ? sample * (CourseNode.RING_SIZE - 1) : CourseNode.position("k" + sample);
     }

@@ -107,8 +107,8 @@ record RecordedRunQueries(Recording recording) {
     }
 
     /**
-     * Returns the values that were found by the last successful read before a write, of those
-     * through the same coordinator.
+     * Returns the values that the last successful read before a write has found. Only reads through
+     * the write's coordinator count.
      */
     private List<String> readBefore(Recording.Message write) {
         return recording.told().requests().stream()
@@ -228,8 +228,8 @@ record RecordedRunQueries(Recording recording) {
     }
 
     /**
-     * Returns the node that had what the write left there, and replaces it by {@code value} at this
-     * event; -1 if there is none.
+     * Returns the node that holds the result of {@code write} before this event, and replaces it
+     * with {@code value} at this event; -1 if there is none.
      */
     int replacingNode(Write write, int event, String value) {
         return nodes().stream()

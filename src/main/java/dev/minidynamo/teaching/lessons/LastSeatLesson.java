@@ -29,10 +29,16 @@ final class LastSeatLesson {
      */
     private static final long HINT_MILLIS = 2_100;
 
-    /** A ballot of this age is no longer waited for. Until then, Bob's node would keep asking. */
+    /**
+     * The age from which other nodes no longer wait for an unfinished ballot. Until Ann's ballot is
+     * this old, Bob's node would keep asking.
+     */
     private static final long PATIENCE_MILLIS = 510;
 
-    /** Leaves Bob time to book after that, and is shorter than Ann's timeout. */
+    /**
+     * The delay of Ann's ballot. It leaves Bob time to book after {@link #PATIENCE_MILLIS}, and is
+     * shorter than Ann's timeout.
+     */
     private static final long SLOW_BALLOT_MILLIS = 900;
 
     private static final String WITH_CONDITION =
@@ -96,8 +102,9 @@ final class LastSeatLesson {
     }
 
     /**
-     * The store has no check on each node. These ordinary writes reach only nodes on which the seat
-     * is free, so such a check would change nothing.
+     * Shows that it would not help if each node checked its own copy before a write. The store has
+     * no such check, so the lesson uses ordinary writes. They reach only nodes on which the seat is
+     * free, so the check would pass and the result would be the same.
      */
     private static void bookOnDifferentNodes(LessonScript script) {
         script.step(

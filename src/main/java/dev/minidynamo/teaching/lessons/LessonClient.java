@@ -39,7 +39,7 @@ final class LessonClient {
     private final Key key;
     private @Nullable Siblings seen;
 
-    /** Holds while the key is as the last successful read has found it. */
+    /** The condition that the key has not changed since the last successful read. */
     private WriteCondition unchanged = WriteCondition.ABSENT;
 
     LessonClient(String name, SimCluster cluster, SimClusterRecorder recorder, Key key) {

@@ -62,7 +62,10 @@ public class LessonCluster {
     /** Short, so that waiting adds little time to a recording. */
     private static final long SHORT_PAUSE_MILLIS = 3;
 
-    /** Turns anti-entropy on again soon after a node has restarted. */
+    /**
+     * How often anti-entropy is enabled again at the end of a run, so that it soon runs on a node
+     * that has restarted.
+     */
     private static final long POLL_MILLIS = 100;
 
     /** Lets peers notice the last fault, and lets repairs begin. */
@@ -177,7 +180,10 @@ public class LessonCluster {
         return cluster.spec.r() + cluster.spec.w() > cluster.spec.n();
     }
 
-    /** A conditional write stores on W owners, and reads N - W + 1 of them. */
+    /**
+     * Whether a conditional write needs an answer from every owner. It writes to W owners and reads
+     * from N - W + 1, so this is the case if W is N or 1.
+     */
     boolean conditionsNeedAllOwners() {
         return cluster.spec.w() == owns() || cluster.spec.w() == 1;
     }

@@ -309,7 +309,10 @@ public final class LessonScript extends LessonCluster {
                 same.text());
     }
 
-    /** Says what a changed step has brought, without repeating what earlier steps have said. */
+    /**
+     * Describes what has happened in a step that the visitor's change has affected, without
+     * repeating what earlier steps have said.
+     */
     private String describeChanges(int number, LessonScript baseline) {
         boolean first = number == 0;
         Set<String> changes = new LinkedHashSet<>();

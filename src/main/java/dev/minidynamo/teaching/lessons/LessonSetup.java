@@ -26,7 +26,7 @@ public record LessonSetup(
     /** More arcs would be too thin to see. */
     private static final int MAX_VNODES = 32;
 
-    /** The page has a colour for each. */
+    /** The page has a different colour for each of this many nodes. */
     public static final int MAX_NODES = 8;
 
     /** Returns a cluster with N = 3, R = 2 and W = 2. */

@@ -17,7 +17,9 @@ import java.util.Objects;
 /** A lesson that shows how one slow node affects the slowest requests (Dynamo §2.2). */
 final class SlowNodeLesson {
 
-    /** The fewest that have a 99.9th percentile, by which the paper judges latency. */
+    /**
+     * The smallest number of reads that has a 99.9th percentile, by which the paper judges latency.
+     */
     private static final int READS = 1_000;
 
     /** Too rare to move the median, but frequent enough for the 99.9th percentile. */

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The notes of this node. Only nodes with fault injection take notes. */
+/**
+ * The notes that this node takes about its requests and messages, from which the dashboard makes
+ * replays. Only nodes with fault injection take notes.
+ */
 public final class NodeNotes {
 
     private final LinkFaults faults;

@@ -40,7 +40,10 @@ public final class ReplayNotesJson {
 
     private ReplayNotesJson() {}
 
-    /** Writes a page, up to the first note with which it has {@link #FULL_BYTES}. */
+    /**
+     * Returns a page as JSON. Leaves out the remaining notes once the JSON has reached {@link
+     * #FULL_BYTES}.
+     */
     public static byte[] write(ReplayNotePage page) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = MAPPER.createGenerator(bytes)) {
