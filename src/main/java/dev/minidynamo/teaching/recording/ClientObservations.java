@@ -5,7 +5,9 @@ import java.util.List;
 /** The requests of all clients, and the contradictions between their answers. */
 public record ClientObservations(List<Request> requests, List<Contradiction> contradictions) {
 
-    /** Only lessons with several clients give them names. */
+    /**
+     * The name of a client that has none. Clients have names only in lessons with several clients.
+     */
     public static final String UNNAMED = "";
 
     /**

@@ -17,7 +17,10 @@ public final class MerkleWalkRecorder {
 
     private static final int KEYS_LEVEL = 4;
 
-    /** Few enough to compare by eye; different hashes rarely look equal. */
+    /**
+     * The number of digits of a hash that are shown. They are few enough to compare by eye, and
+     * enough that different hashes rarely look equal.
+     */
     private static final int DIGITS = 4;
 
     private final List<Key> keys;

@@ -31,7 +31,10 @@ public final class RecordedVersionTable {
     /** The maximum length of a value in a sentence, in characters. */
     public static final int MAX_LENGTH_IN_TEXT = 60;
 
-    /** The words that the player shows in the place of a value, with another meaning. */
+    /**
+     * Words that the player shows in the place of a value, such as "deleted" for a tombstone. A
+     * real value with the same text is shown in quotes.
+     */
     private static final List<String> RESERVED =
             List.of(
                     "deleted",
@@ -57,12 +60,12 @@ public final class RecordedVersionTable {
     private final Map<Version, Key> keys = new HashMap<>();
 
     /**
-     * Apart from {@link #cells}, because a ballot, its proposal and the new value share one
-     * version.
+     * The cells of proposals. They are kept separately from {@link #cells}, because a ballot, its
+     * proposal and the new value all have the same version.
      */
     private final Map<Version, Cell> proposals = new HashMap<>();
 
-    /** What tells the cells of hidden keys apart from others with the same version. */
+    /** Distinguishes the cell of a hidden key from other cells with the same version. */
     private record Hidden(Key key, String label, boolean cleared) {}
 
     /**
@@ -84,7 +87,10 @@ public final class RecordedVersionTable {
                     : null;
         }
 
-        /** Returns the writes that the copy names. */
+        /**
+         * Returns the versions in the copy's version vector or, if it has none, the copy's own
+         * version.
+         */
         Stream<Version> writes() {
             return siblings == null || siblings.seen().isEmpty()
                     ? Stream.of(version)
@@ -274,7 +280,9 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * A ballot is a version, which is too long to show. Its number keeps the order of the versions.
+     * Returns the number of a ballot among the ballots of its key, counted from 1 in the order of
+     * their versions; 0 if the copy is no ballot. The page shows this number, because a version is
+     * too long.
      */
     private int ballotNumber(Copy copy) {
         Key key = copy.ballotKey();
@@ -296,9 +304,9 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * Returns the name of a chain, and the number of its writes up to {@code latest}. The first
-     * chain of n1 is called n1, the second n1′, the third n1′′, and later ones n1′4, n1′5 and so
-     * on.
+     * Returns one entry of a vector clock: the name of a writer, and the number of its writes up to
+     * {@code latest}. Each incarnation of a node is a separate writer. The first incarnation of n1
+     * is called n1, the second n1′, the third n1′′, and later ones n1′4, n1′5 and so on.
      */
     private static String counter(Version latest, List<Version> writes) {
         List<Integer> chains = new ArrayList<>();

@@ -167,7 +167,8 @@ public class SimClusterRecorder implements SimClusterListener {
         long arrives = cluster.loop.nowNanos() + (silence ? 0 : TO_CLIENT_NANOS);
         addMessage(request.node, Recording.CLIENT, label, arrives);
         clientHistory.onAnswer(request, answer, messages.size() - 1);
-        cluster.loop.at(arrives, () -> {}); // so that look() runs at the arrival
+        // This empty task makes the caller run sample() at the time of arrival.
+        cluster.loop.at(arrives, () -> {});
         String name = names.get(request.node);
         String client = request.client.isEmpty() ? "the client" : request.client;
         answeredClients.put(messages.size() - 1, client);

@@ -22,7 +22,10 @@ import java.util.Locale;
 /** Reads the visible state of one node without changing the node. */
 public final class SimNodeStateReader {
 
-    /** The tick of the failure detector. Reading it after each task would be slow. */
+    /**
+     * How often the failure detector is read. This is the interval at which it updates itself;
+     * reading it after each task would be slow.
+     */
     private static final long BELIEF_NANOS = 100_000_000;
 
     /** Rounded, so that a drifting clock does not make a new state at each sample. */

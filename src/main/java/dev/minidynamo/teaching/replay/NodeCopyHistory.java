@@ -27,15 +27,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Knows which copy each node had at each time, and the value of each version. Both the pictures and
- * the sentences of a replay come from here, so that they agree.
+ * Records which copy each node had at each time, and the value of each version. Both the pictures
+ * and the sentences of a replay come from here, so that they agree.
  */
 final class NodeCopyHistory {
 
     /** The time after which a message counts as late. */
     static final long LATE_MICROS = 500_000;
 
-    /** The time of what was there before the history. */
+    /**
+     * The time that is given to copies and hints that existed before the recorded history began.
+     */
     static final long ALWAYS = Long.MIN_VALUE;
 
     /** From this time on, a node has this copy of a key; null means nothing. */
@@ -91,8 +93,9 @@ final class NodeCopyHistory {
     }
 
     /**
-     * Adds what follows from the first look of a process at a key. It has had this copy since its
-     * start; and if nothing else is known, the node has always had it.
+     * Extends the first note of a process about a key back in time. The process is assumed to have
+     * had the copy since its start, and the node to have always had it if nothing earlier is known.
+     * A copy is never dated before the client's write that created it.
      */
     private void backdate(Change first, long startMicros) {
         boolean unknown = timeline(first.node, first.key).isEmpty();
@@ -176,8 +179,8 @@ final class NodeCopyHistory {
     }
 
     /**
-     * Returns the hints in a node's first note about a key that were there before the history. A
-     * client's write within the history cannot have been there.
+     * Returns those hints in a node's first note about a key that existed before the recorded
+     * history began. This excludes the hints for writes that clients sent within the history.
      */
     List<Note.Hint> earlierHints(Note.Holds first) {
         return first.hints().stream().filter(hint -> !written.containsKey(hint.version())).toList();

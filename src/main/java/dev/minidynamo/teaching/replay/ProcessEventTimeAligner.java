@@ -56,12 +56,14 @@ final class ProcessEventTimeAligner {
             if (timed.note() instanceof Note.Asked || timed.note() instanceof Note.Told) {
                 recordAlive(timed.node(), timed.micros());
             } else if (timed.note() instanceof Note.Copied copied) {
-                recordAlive(copied.to(), timed.micros() - 1); // it has asked for the copy
+                // The receiver has asked for the copy, so it was alive.
+                recordAlive(copied.to(), timed.micros() - 1);
             } else if (timed.note() instanceof Note.Believes(var peer, var word)) {
                 boolean up = word.equals(UP);
                 (up ? aliveTimes : suspectedTimes)
                         .computeIfAbsent(peer, _ -> new TreeSet<>())
-                        .add(timed.micros() - 1); // it answered, or did not, before the note
+                        // The peer answered, or failed to answer, before the note was taken.
+                        .add(timed.micros() - 1);
             }
         }
     }
@@ -113,7 +115,7 @@ final class ProcessEventTimeAligner {
 
     private long time(Event event, @Nullable Event before) {
         long since = before == null ? Long.MIN_VALUE : before.micros();
-        // The others get no answer from a paused node either, so this does not show its end.
+        // A paused node does not answer either, so if the node was paused, its silence does not show when its process ended.
         boolean paused = before != null && before.state() == CollectedReplayNotes.State.PAUSED;
         long time =
                 switch (event.state()) {

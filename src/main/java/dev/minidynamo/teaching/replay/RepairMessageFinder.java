@@ -42,8 +42,9 @@ final class RepairMessageFinder {
     }
 
     /**
-     * Returns a chapter for each delivery. Of several that bring a node the same value, the first
-     * to arrive counts, and the chapters of the others begin after it is stored.
+     * Returns a chapter for each delivery of a missed value. If several deliveries bring a node the
+     * same value, the first to arrive counts as the repair. The chapters of the others begin after
+     * the value is stored.
      */
     static List<ReplayChapter> chapters(MergedReplayNotes history, NodeCopyHistory copies) {
         List<ReplayChapter> chapters = new ArrayList<>();

@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Folds the chapters of busy keys. After each fault, the first chapter of each kind keeps its step:
- * the first failed request, the first hint for a node and the write that caused it, the first
- * delivery. All others, up to the next step, are told together.
+ * Combines the chapters of busy keys, so that a replay does not have a step for each of their
+ * requests. After each fault, the first chapter of each kind keeps its own step: the first failed
+ * request, the first hint for a node and the write that caused it, and the first delivery. All
+ * other chapters up to the next step are summarized together.
  */
 final class RepeatedStepCollapser {
 
@@ -30,9 +31,9 @@ final class RepeatedStepCollapser {
     private RepeatedStepCollapser() {}
 
     /**
-     * Returns the folded chapters.
+     * Returns the chapters after combining the repeated ones.
      *
-     * @param requestMicros the last request by this time keeps its step
+     * @param requestMicros the last request up to this time keeps its own step
      */
     static List<ReplayChapter> collapse(List<ReplayChapter> chapters, long requestMicros) {
         BitSet single = single(chapters);
@@ -132,7 +133,10 @@ final class RepeatedStepCollapser {
         return write < 0 ? index : write;
     }
 
-    /** Adds repeated chapters as a step, or to the last step if its picture shows no value. */
+    /**
+     * Adds repeated chapters as one step. If the previous step is about no key, such as a fault,
+     * they become part of that step instead. A few successful reads are left out.
+     */
     private static void addRepeated(List<ReplayChapter> collapsed, List<ReplayChapter> repeated) {
         ReplayChapter last = collapsed.isEmpty() ? null : collapsed.getLast();
         if (repeated.isEmpty() || (last != null && areFewReads(repeated))) {

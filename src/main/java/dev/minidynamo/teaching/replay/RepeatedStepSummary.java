@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Describes a folded step: how often each key was used, and what came of it. */
+/**
+ * Describes a step that combines repeated chapters: how often each key was used, and with which
+ * results.
+ */
 final class RepeatedStepSummary {
 
     private RepeatedStepSummary() {}

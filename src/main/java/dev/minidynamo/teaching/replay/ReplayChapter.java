@@ -5,8 +5,8 @@ import dev.minidynamo.store.model.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning of a step: what happened, and when.
+ * An event that begins a step of a replay, with its time.
  *
- * @param key the key that it is about, or null
+ * @param key the key that the event is about, or null
  */
 record ReplayChapter(long micros, @Nullable Key key, ReplayEvent event) {}

@@ -52,11 +52,11 @@ sealed interface ReplayEvent {
     record ProposedAgain(String node, String what) implements ReplayEvent {}
 
     /**
-     * The nodes that have a write in time.
+     * The nodes that have received a write directly, and not through a later repair.
      *
-     * @param copies those that have stored it as their own copy
-     * @param hints those that have it only as a hint
-     * @param newer those that keep a newer value instead
+     * @param copies the nodes that have stored it as their own copy
+     * @param hints the nodes that have it only as a hint
+     * @param newer the nodes that keep a newer value instead
      */
     record Storage(List<String> copies, List<String> hints, List<String> newer) {
         static final Storage NOWHERE = new Storage(List.of(), List.of(), List.of());
@@ -91,10 +91,10 @@ sealed interface ReplayEvent {
             DeliveryPath path, String from, String to, String what, boolean needless, String held)
             implements ReplayEvent {}
 
-    /** Requests, hints and deliveries that repeat earlier ones, and are told together. */
+    /** Requests, hints and deliveries that repeat earlier ones, and are summarized in one step. */
     record Repeated(List<ReplayChapter> chapters) implements ReplayEvent {}
 
-    /** Something that shares its step with the repetitions after it. */
+    /** An event that shares its step with the repeated chapters that follow it. */
     record Continued(ReplayEvent first, Repeated rest) implements ReplayEvent {}
 
     /**

@@ -159,7 +159,8 @@ final class ReplayEventExtractor {
     }
 
     /**
-     * Explains why a value can appear after its request has failed, or during the request of
+     * Adds a chapter for each conditional write that a node proposes again with a new ballot. This
+     * explains why a value can appear after its request has failed, or during the request of
      * another client.
      */
     private void addRenewedProposals() {
@@ -182,7 +183,7 @@ final class ReplayEventExtractor {
         }
     }
 
-    /** Adds the hints that were not there at the last look at the key. */
+    /** Adds a chapter for each hint that was not in the node's previous note about the key. */
     private void addHints() {
         Map<List<Object>, List<Note.Hint>> known = new HashMap<>();
         Map<List<Object>, ReplayChapter> added = new LinkedHashMap<>();
@@ -232,7 +233,10 @@ final class ReplayEventExtractor {
         }
     }
 
-    /** Adds a suspicion, to the last one of the same observer if that is very recent. */
+    /**
+     * Adds a suspicion. If the same observer has had another one very recently, both are combined
+     * in one chapter.
+     */
     private ReplayChapter suspicion(@Nullable ReplayChapter last, TimedNote timed, NodeId peer) {
         List<String> nodes = new ArrayList<>();
         long micros = timed.micros();

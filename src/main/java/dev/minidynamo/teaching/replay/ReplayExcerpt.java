@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The part of a story that a replay shows.
+ * The part of the recorded history that a replay shows.
  *
  * @param background the beginnings of earlier faults that are still in force at {@code fromMicros}
  * @param chapters what happened from then on
@@ -22,9 +22,9 @@ record ReplayExcerpt(
     private static final int MAX_CHAPTERS = 200;
 
     /**
-     * Returns the folded chapters of a time.
+     * Returns the excerpt for a period, in which repeated chapters are combined.
      *
-     * @param requestMicros the last request by this time is not folded
+     * @param requestMicros the last request up to this time keeps its own step
      */
     static ReplayExcerpt of(
             List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
@@ -57,7 +57,10 @@ record ReplayExcerpt(
         return background.isEmpty() ? fromMicros : background.getFirst().micros() - LEAD_IN_MICROS;
     }
 
-    /** Whether changes at a time are shown. Between two old faults, only their effects are. */
+    /**
+     * Whether the changes at this time are shown. Before {@code fromMicros}, only the first seconds
+     * after each fault of {@code background} are shown.
+     */
     boolean shows(long micros) {
         return micros >= fromMicros
                 || background.stream()

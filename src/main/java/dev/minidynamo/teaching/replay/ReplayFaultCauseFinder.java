@@ -13,7 +13,10 @@ import java.util.Set;
 /** Finds out which earlier faults still explain what a replay shows. */
 final class ReplayFaultCauseFinder {
 
-    /** Stands for the links in the place of a node's name, which is never empty. */
+    /**
+     * The map key for the faults of links. All other keys are names of nodes, which are never
+     * empty.
+     */
     private static final String LINKS = "";
 
     private ReplayFaultCauseFinder() {}

@@ -27,9 +27,10 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     private static final int MAX_EXAMINED = 100;
 
     /**
-     * Returns the chosen key. Without one, returns those that the latest fault has affected, and
-     * then those that clients have used last. Of the steady traffic, it returns at most one key,
-     * and only if no other key would be first.
+     * Selects the key that the viewer has chosen. If there is none, selects the keys that the
+     * latest fault has affected, followed by the keys that clients have used last. At most one key
+     * of the dashboard's steady traffic is selected, and only if no other key can take the first
+     * place.
      *
      * @param all the history of all keys
      */
@@ -90,7 +91,10 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
                 .toList();
     }
 
-    /** Returns those of the first keys about which the nodes have noted everything for a while. */
+    /**
+     * Examines the first {@link #MAX_EXAMINED} keys, and returns those for which the nodes have
+     * complete notes from some time until the end of the replay.
+     */
     private static List<UsedKey> complete(
             MergedReplayNotes all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
@@ -107,9 +111,9 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     }
 
     /**
-     * Returns the time from which on all nodes have noted everything about a key, because they were
-     * not too busy for it; {@link Long#MAX_VALUE} if one still is at the end of the replay. A later
-     * load does not matter.
+     * Returns the time from which on all nodes have noted everything about a key. A busy node notes
+     * only some keys. Returns {@link Long#MAX_VALUE} if a node still skips this key at the end of
+     * the replay. Load after that end does not matter.
      */
     private static long completeFrom(MergedReplayNotes all, Key key, ReplayBuilder.Choice choice) {
         int bits = Long.numberOfTrailingZeros(key.token());

@@ -75,7 +75,9 @@ public final class ReplayRecordingBuilder {
         return showsMessages;
     }
 
-    /** Returns the number of a new message. The question of a client left one event earlier. */
+    /**
+     * Adds a message and returns its number. A client's request is shown as sent one event earlier.
+     */
     public int addMessage(int from, int to, MessageLabel label) {
         if (!showsMessages) {
             return UNSEEN;
@@ -109,7 +111,11 @@ public final class ReplayRecordingBuilder {
         }
     }
 
-    /** Begins a step with the next event; {@code latestFault} marks it as that of this fault. */
+    /**
+     * Begins a step with the next event.
+     *
+     * @param latestFault whether the chapter is the fault at which the replay opens
+     */
     void begin(ReplayChapter chapter, boolean latestFault) {
         begun.add(chapter);
         beginsLatestFault |= latestFault;

@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the nodes that have a client's write in time, without a later hint or repair. */
+/**
+ * Finds the nodes that have received a client's write directly, and not through a later delivery of
+ * a hint or a repair.
+ */
 final class WriteHolderFinder {
 
     /** The first time at which something happened, for each version and node. */
@@ -80,7 +83,10 @@ final class WriteHolderFinder {
         }
     }
 
-    /** Returns the times to which an acknowledged write belongs. */
+    /**
+     * Returns the table in which an acknowledged write is recorded: that of copies, of hints, or of
+     * hints that a newer hint has superseded.
+     */
     private FirstTimes timesOf(RecordedRequestAndReply exchange, Request.Write write) {
         if (write.hintFor() == null) {
             return acknowledged;

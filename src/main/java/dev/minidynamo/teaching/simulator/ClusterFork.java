@@ -33,10 +33,12 @@ final class ClusterFork {
     }
 
     /**
-     * Runs the copies up to the present time of the original, and returns the folder of one node.
-     * Forks that are taken and run at the same times have the same history.
+     * Starts the backups as a separate cluster, runs it up to the present time of the original
+     * cluster, and returns the folder of one node. Two forks that are copied and run at the same
+     * times have the same history.
      *
-     * @param deletes whether a key is deleted there, which no client of the original uses
+     * @param deletes whether the fork deletes a key, which is one that no client of the original
+     * cluster uses
      */
     FolderCopy run(int node, boolean deletes) {
         SimulationPlan plan = new SimulationPlan(~original.plan.seed(), original.spec, List.of());

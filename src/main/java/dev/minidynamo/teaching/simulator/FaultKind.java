@@ -121,8 +121,8 @@ public enum FaultKind {
     /** The node restarts with {@code amount} bytes of memory for keys, until all faults end. */
     SMALL_MEMORY(FaultGroup.PROCESSES),
     /**
-     * {@code amount} percent of the messages about turns fail at once, so that conditional writers
-     * collide.
+     * {@code amount} percent of the messages by which conditional writers take turns fail
+     * immediately, so that the writers collide.
      */
     LOST_TURNS(FaultGroup.MESSAGES);
 

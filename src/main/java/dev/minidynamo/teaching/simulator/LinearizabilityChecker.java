@@ -148,7 +148,11 @@ public final class LinearizabilityChecker {
         return found;
     }
 
-    /** Nothing comes between the values of a chain, so each chain is checked like one value. */
+    /**
+     * Checks the chains of values that compare-and-sets have formed. No other value may come
+     * between the values of a chain, so each chain is compared with the others as if it were one
+     * value.
+     */
     private static void checkChains(
             Map<Object, Span> ofKey, Map<Object, Successor> next, List<Contradiction> found) {
         Set<Object> firstValues = new LinkedHashSet<>(ofKey.keySet());

@@ -116,9 +116,9 @@ public sealed interface PlanStep {
             implements Followable {}
 
     /**
-     * A client follows the answer of a read until the end of the plan.
+     * A client watches a key or a list by long polling, until the end of the plan.
      *
-     * @param waitMillis the longest time for which the node holds each of its requests
+     * @param waitMillis the longest time for which the node holds each of the client's requests
      */
     record Waiting(Followable read, long waitMillis) implements PlanStep {
 

@@ -24,15 +24,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sends the requests for many keys of a plan, and the writes with a deadline. A request to a node
- * that is down is left out.
+ * Sends a plan's batches and lists, and its writes with a deadline. A request to a node that is
+ * down is left out.
  */
 public final class SimBulkClient {
 
     /** How far ahead a client sets its deadline. */
     public static final long DEADLINE_MILLIS = 2_500;
 
-    /** When a client gives up: the deadline and the allowed drift of clocks have passed. */
+    /** The time after which a client gives up: its deadline plus the allowed drift of clocks. */
     public static final long GIVE_UP_MILLIS =
             DEADLINE_MILLIS + CoordinatorOptions.MAX_DRIFT_MILLIS + 1;
 
@@ -41,7 +41,7 @@ public final class SimBulkClient {
     /**
      * The time limits of a batch.
      *
-     * @param giveUpMillis the virtual time at which its client goes on
+     * @param giveUpMillis the virtual time at which the client stops waiting for the answer
      */
     public record Attempt(long deadlineMillis, long giveUpMillis) {
 
@@ -49,7 +49,7 @@ public final class SimBulkClient {
                 new Attempt(OperationOptions.NO_DEADLINE, Long.MAX_VALUE);
     }
 
-    /** Is told of each batch when it reaches its node. */
+    /** Is notified of each batch when the batch reaches its node. */
     public interface BatchObserver {
 
         /**
@@ -58,7 +58,7 @@ public final class SimBulkClient {
         BatchListener arrived(PlanStep.Batch batch, Attempt attempt);
     }
 
-    /** Is told of each page of a list before it is requested. */
+    /** Is notified before each page of a list is requested. */
     public interface PageObserver {
 
         /** Returns the receiver of the page's outcome; {@code after} is null for the first page. */
@@ -98,7 +98,8 @@ public final class SimBulkClient {
         long now = cluster.loop.nowMillis();
         Attempt attempt = new Attempt(now + offsetMillis + DEADLINE_MILLIS, now + GIVE_UP_MILLIS);
         if (now + deadline.linkMillis() > cluster.plan.activeMillis()) {
-            return; // Nobody writes while the copies converge.
+            // The batch would arrive in the last phase, in which the copies converge without writes.
+            return;
         }
         cluster.after(
                 deadline.linkMillis(),
@@ -109,7 +110,9 @@ public final class SimBulkClient {
         }
     }
 
-    /** One write alone is a single request. */
+    /**
+     * Passes a batch to a node. A batch that consists of one write is sent as an ordinary request.
+     */
     private void carryOut(
             Node node, PlanStep.Batch batch, Attempt attempt, BatchObserver observer) {
         ClusterConfig config = node.ring().members().config();

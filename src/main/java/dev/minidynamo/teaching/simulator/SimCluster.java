@@ -155,9 +155,9 @@ public final class SimCluster {
     }
 
     /**
-     * Whether only removed nodes have a ring with the epoch 0. Example: n4 alone has saved the
-     * first ring when a new file removes it. The others never learn of that ring, and begin with
-     * the new file.
+     * Whether this ring has the epoch 0 and only removed nodes have it. Example: only n4 has saved
+     * the first ring when a new {@code nodes.json} removes n4. The other nodes never learn of that
+     * ring, and build their first ring from the new file.
      */
     private boolean isAbandonedFirstRing(int ring) {
         return rings.get(ring).epoch() == 0

@@ -35,7 +35,7 @@ public record SimClusterSpec(
         boolean patient,
         Sizes sizes) {
 
-    /** Creates a shape with the usual sizes. */
+    /** Creates a specification with {@link Sizes#USUAL}. */
     public SimClusterSpec(
             int nodes,
             int spares,
@@ -129,8 +129,8 @@ public record SimClusterSpec(
         TIGHT,
 
         /**
-         * The disks count as nearly full. Dead entries are removed early, while hints and the grace
-         * outlast the plan.
+         * The disks count as nearly full, so dead entries (tombstones and expired values) are
+         * removed early. The lifetime of hints and the grace period are longer than the plan.
          */
         NEARLY_FULL,
 

@@ -30,7 +30,7 @@ public final class SimConditionalClient {
     private static final int MAX_PAUSE_MILLIS = 300;
     private static final int MAX_TTL_MILLIS = 2_000;
 
-    /** Is told of each request that reaches a node, and returns the receiver of its outcome. */
+    /** Is notified of each request that reaches a node, and returns the receiver of its outcome. */
     public interface Observer {
         Consumer<ReadOutcome> beginRead(PlanStep.Request request);
 
@@ -208,7 +208,10 @@ public final class SimConditionalClient {
         afterPause(next);
     }
 
-    /** Half of the pauses are very short, so that the clients of a key meet. */
+    /**
+     * Runs {@code next} after a random pause. Half of the pauses are very short, so that the
+     * requests of different clients for a key overlap.
+     */
     private void afterPause(Runnable next) {
         cluster.after(random.nextInt(random.nextInt(2) == 0 ? 5 : MAX_PAUSE_MILLIS), next);
     }

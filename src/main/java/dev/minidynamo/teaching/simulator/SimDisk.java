@@ -57,10 +57,13 @@ public final class SimDisk implements Disk {
 
     public static final Faults NONE = (operation, path, ordinal) -> null;
 
-    /** Smaller than on a real disk, as the simulated files are. */
+    /** Smaller than a block of a real disk, because the simulated files are small too. */
     private static final int BLOCK = 512;
 
-    /** A name needs space too, so creating one may fail before the last byte is used. */
+    /**
+     * With fewer free bytes than this, creating a file or directory may fail, because its directory
+     * entry needs space too.
+     */
     private static final int NEARLY_FULL = 4 * BLOCK;
 
     /** About the time of a fast SSD. */

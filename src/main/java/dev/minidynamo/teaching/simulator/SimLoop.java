@@ -47,7 +47,7 @@ public final class SimLoop {
         at(nanos, simulatorProcess, task);
     }
 
-    /** Returns the scheduler for the process of {@code process}. */
+    /** Returns a scheduler whose tasks belong to {@code process}. */
     public Scheduler scheduler(SimProcess process) {
         return new Scheduler() {
             @Override

@@ -19,7 +19,10 @@ import java.util.Objects;
 /** A simulated node. Its disk and clock persist, while its processes start and end. */
 public final class SimNode {
 
-    /** Like a supervisor, waits a moment, so that a lasting fault makes no tight loop. */
+    /**
+     * The pause before a process restarts. As under a real supervisor, it keeps a lasting fault
+     * from causing a tight loop of restarts.
+     */
     private static final long RESTART_MILLIS = 400;
 
     /** Short, so that requests from before the restart may still be under way. */
@@ -69,16 +72,22 @@ public final class SimNode {
     long bootedNanos;
     boolean everReady;
 
-    /** False if the node poses as one of an older release. */
+    /** False to imitate a release that does not send its horizon of removed tombstones. */
     boolean sendsHorizon = true;
 
-    /** False to imitate a release that removes nothing early. */
+    /**
+     * False to imitate a release that never removes dead entries before the end of the grace
+     * period.
+     */
     boolean sendsDeadEntryCost = true;
 
     /** False to imitate a release that has no conditional writes. */
     boolean sendsConditionSupport = true;
 
-    /** Whether requests name their process, which tells two machines of one member apart. */
+    /**
+     * Whether requests include the name of the sending process, so that a peer can distinguish two
+     * machines that run as the same member.
+     */
     boolean sendsProcessName;
 
     /** False to imitate a release whose conditional writes take no turns with other nodes. */
@@ -114,7 +123,10 @@ public final class SimNode {
                 sendsConditionSupport && knowsTurns);
     }
 
-    /** Adds the fields that travel beside a batch. A release that sends no cost reads none. */
+    /**
+     * Returns a decoded header together with the fields that are sent outside the encoded batch.
+     * Leaves out the fields that the imitated release does not read.
+     */
     BatchHeader asReceived(BatchHeader decoded, BatchHeader sent) {
         return decoded.with(
                 sent.horizon(),

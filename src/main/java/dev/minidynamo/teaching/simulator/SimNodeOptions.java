@@ -21,12 +21,12 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
 public final class SimNodeOptions {
 
     /**
-     * The minimum age of a removed tombstone, and in most plans also the grace. It is longer than
-     * the ages of a request and of a message together, as P7 needs.
+     * The minimum age of a removed tombstone, and in most plans also the grace period. It is longer
+     * than the maximum ages of a request and of a message together, as promise P7 requires.
      */
     public static final long GRACE_MILLIS = 14_000;
 
-    /** The grace and the age of hints in plans that remove dead entries early. */
+    /** The grace period and the maximum age of hints in plans that remove dead entries early. */
     private static final long BEYOND_THE_PLAN_MILLIS = 10 * 86_400_000L;
 
     /** Short enough that hints expire during the longer faults of a plan. */
@@ -44,10 +44,13 @@ public final class SimNodeOptions {
     /** Small, so that a short run rotates and compacts its logs. */
     private static final int SEGMENT_BYTES = 8 << 10;
 
-    /** Small, so that the order of a few keys has several blocks. */
+    /** Small, so that the sorted index of the keys has several blocks even with few keys. */
     private static final int MAX_BLOCK_KEYS = 4;
 
-    /** As in production, the reserve of disks that stay full holds a segment and some deletes. */
+    /**
+     * The reserved disk space in plans whose disks stay full. As in production, it has room for a
+     * segment and some deletes.
+     */
     private static final int ROOMY_RESERVE_BYTES = 3 * SEGMENT_BYTES;
 
     /** The maximum number of bytes that may wait to be written to the log of a node's store. */

@@ -12,7 +12,10 @@ import java.util.List;
 /** A simulated operator, who adds and removes nodes until the ring has the intended members. */
 public final class SimOperator {
 
-    /** Impatient, so that the next change is tried while the last is under way. */
+    /**
+     * Short, so that the operator tries the next change while the previous one is still in
+     * progress.
+     */
     private static final long RETRY_MILLIS = 500;
 
     /** A node that is killed never answers, so the operator asks again after this time. */
@@ -106,7 +109,8 @@ public final class SimOperator {
                         .filter(node -> node.node() == null)
                         .sorted(
                                 Comparator.comparing(
-                                        node -> !node.isGone())) // They cannot come back.
+                                        // Nodes that cannot come back are removed first.
+                                        node -> !node.isGone()))
                         .limit(spare)
                         .toList();
         if (!dead.isEmpty()) {

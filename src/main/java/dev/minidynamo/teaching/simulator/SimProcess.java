@@ -6,8 +6,8 @@ import java.util.Deque;
 /**
  * One run of one simulated process, from its start to its end.
  *
- * <p>Every task of the process belongs to its life. When the life ends, all its waiting tasks are
- * dropped. While it is paused (SIGSTOP), they are held back, and run late when it resumes.
+ * <p>When the process ends, all its waiting tasks are dropped. While it is paused (SIGSTOP), its
+ * tasks are held back, and they run late when it resumes.
  */
 public final class SimProcess {
 
@@ -35,13 +35,13 @@ public final class SimProcess {
         return paused;
     }
 
-    /** Ends the life and drops all its tasks. */
+    /** Ends the process and drops all its tasks. */
     public void end() {
         ended = true;
         held.clear();
     }
 
-    /** Holds back all tasks of this life, like SIGSTOP. */
+    /** Holds back all tasks of this process, like SIGSTOP. */
     public void pause() {
         paused = true;
     }

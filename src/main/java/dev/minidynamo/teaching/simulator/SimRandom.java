@@ -26,7 +26,10 @@ public final class SimRandom implements RandomGenerator {
         return (int) Math.floorMod(nextLong() >>> 16, (long) bound);
     }
 
-    /** Does what the JDK's default does. The default in browsers draws other numbers. */
+    /**
+     * Fills the array exactly as the JDK's default method does. It is overridden because the
+     * default method in browsers produces different bytes.
+     */
     @Override
     public void nextBytes(byte[] bytes) {
         long word = 0;

@@ -3,17 +3,22 @@ package dev.minidynamo.teaching.simulator;
 import java.util.List;
 
 /**
- * The complete input of a simulation: a seed, a shape, and a list of timed steps.
+ * The complete input of a simulation: a seed, a specification of the cluster, and a list of timed steps.
  *
  * <p>All randomness during the run comes from the seed. Requests and faults are listed as steps, so
  * that a failing plan can be shrunk by leaving out steps.
  */
 public record SimulationPlan(long seed, SimClusterSpec spec, List<PlanStep> steps) {
 
-    /** Spans several sectors, so that a power loss can tear the record. */
+    /**
+     * The size of a large value. It spans several sectors, so that a power loss can tear its
+     * record.
+     */
     public static final int LARGE_BYTES = 3_000;
 
-    /** Many at once, to reach the limits for requests in flight. */
+    /**
+     * The number of puts in a burst. It is high enough to reach the limits for requests in flight.
+     */
     public static final int BURST_PUTS = 100;
 
     public SimulationPlan {

@@ -62,7 +62,9 @@ final class CopyNoteTaker {
         this.hints = hints;
     }
 
-    /** Begins with the keys of the hints that an earlier process has left. */
+    /**
+     * Notes the hints that an earlier process has left on disk, and watches their keys from now on.
+     */
     void noteHints() {
         for (IndexedCellLog log : hints.logs().values()) {
             int leaf = 0;
@@ -116,7 +118,10 @@ final class CopyNoteTaker {
         }
     }
 
-    /** Returns the cell of a write if it went to the hints for a target or, for null, the store. */
+    /**
+     * Returns the cell of a write if it was stored as a hint for {@code target} or, if {@code
+     * target} is null, as the node's own copy. Otherwise returns null.
+     */
     private static @Nullable Cell cellFor(@Nullable NodeId target, Request.@Nullable Write write) {
         return write != null && Objects.equals(write.hintFor(), target) ? write.cell() : null;
     }

@@ -43,8 +43,9 @@ final class MessageNoteTaker {
     }
 
     /**
-     * Keeps a replay from showing a message on a link that is still cut. Messages without a key
-     * count too, because a heartbeat makes the peer send its hints at once.
+     * Notes changed faults of links before a message is noted. Otherwise, a replay could show the
+     * message on a link that still appears cut. This is also done for messages without a key,
+     * because a heartbeat makes the peer send its hints at once.
      */
     private void noteFaultsBeforeMessage(@Nullable Key key) {
         if (key == null || buffer.isNoted(key)) {

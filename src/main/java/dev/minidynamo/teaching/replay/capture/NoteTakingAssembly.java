@@ -26,7 +26,10 @@ import java.util.function.Supplier;
  */
 public final class NoteTakingAssembly extends NodeAssembly {
 
-    /** Dates a background repair closely enough for a viewer, at little cost. */
+    /**
+     * How often the node looks for changes that no request has caused, such as a repair in the
+     * background. This is precise enough for a viewer, and costs little.
+     */
     private static final long POLL_MILLIS = 50;
 
     private final ReplayNoteBuffer buffer;

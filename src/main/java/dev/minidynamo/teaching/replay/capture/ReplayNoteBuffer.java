@@ -37,7 +37,10 @@ public final class ReplayNoteBuffer {
 
     private static final long SECOND_MICROS = 1_000_000;
 
-    /** The mask of these bits must fit a positive int. */
+    /**
+     * The maximum number of token bits by which keys are sampled. Their mask must fit into a
+     * positive int.
+     */
     private static final int MAX_BITS = 30;
 
     private final Clock clock;
@@ -53,7 +56,7 @@ public final class ReplayNoteBuffer {
     private long recentSince;
 
     /**
-     * Creates an empty notebook.
+     * Creates an empty buffer.
      *
      * @param process a random number that identifies the process
      */
@@ -115,7 +118,8 @@ public final class ReplayNoteBuffer {
         if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
             sampleFewerKeys(0);
         } else if (zeroBits > 0 && recent < SAMPLE / 8) {
-            sampleFewerKeys(zeroBits - 1); // one key in a small sample can look like a high load
+            // Only one step, because a single busy key in a small sample can look like a high load.
+            sampleFewerKeys(zeroBits - 1);
         }
         recent = 0;
         recentSince = now;

@@ -32,7 +32,10 @@ final class ReplayValueTruncator {
     private static final Pattern CHARSET =
             Pattern.compile(";\\s*charset\\s*=\\s*\"?([\\w.:+-]{1,40})", Pattern.CASE_INSENSITIVE);
 
-    /** A byte order mark, and the characters that would reverse the sentence around a value. */
+    /**
+     * A byte order mark, and the Unicode controls that would change the writing direction of the
+     * sentence around a value.
+     */
     private static final Pattern INVISIBLE =
             Pattern.compile("[\\uFEFF\\u202A-\\u202E\\u2066-\\u2069]");
 

@@ -42,8 +42,8 @@ public final class ClockSkewEstimator {
     }
 
     /**
-     * Returns how much more must at least be added to one clock than to another one, as follows
-     * from all messages, directly or through other clocks.
+     * Returns a matrix whose entry {@code [a][b]} is the minimum by which the correction of clock b
+     * must exceed that of clock a. It follows from all messages, directly or through other clocks.
      */
     private static long[][] closure(int clocks, List<MessageTimes> messages) {
         long[][] least = new long[clocks][clocks];

@@ -36,7 +36,10 @@ public final class ReplayNoteArchive {
     /** The maximum number of keys of a process whose old copies are remembered. */
     static final int MAX_OLD_COPIES = 1_000;
 
-    /** About a minute of them, in which clocks hardly drift. */
+    /**
+     * The number of requests for notes whose times are kept for comparing clocks. They cover about
+     * a minute, in which clocks hardly drift.
+     */
     private static final int MAX_READINGS = 60;
 
     /** Bounds the memory if a node fails again and again. */
@@ -144,7 +147,10 @@ public final class ReplayNoteArchive {
         return new ArrayList<>(kept.reversed());
     }
 
-    /** Returns what the note describes the state of, or null if it describes an event. */
+    /**
+     * Returns the subject whose state a note describes, such as a key or a peer; null if the note
+     * describes an event.
+     */
     private static @Nullable Object state(Note note) {
         return switch (note) {
             case Note.Holds(Key key, _, _) -> key;

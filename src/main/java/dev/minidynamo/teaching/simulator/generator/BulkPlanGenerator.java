@@ -21,7 +21,10 @@ public final class BulkPlanGenerator {
 
     public static final long FIRST_SEED = 7_000_000_000L;
 
-    /** The first seeds of the other kinds, which are taken in turn. */
+    /**
+     * The kinds of plans on which these plans are based, each given by its first seed. They are
+     * used in turn.
+     */
     private static final List<Long> KINDS =
             List.of(
                     0L,
@@ -58,7 +61,7 @@ public final class BulkPlanGenerator {
     }
 
     private void addTo(List<PlanStep> steps, Set<FaultKind> faultKinds) {
-        // A plan that says which requests must succeed also depends on what the keys hold.
+        // If the base plan has requests that must succeed, it also depends on the values of the keys, so no writes may be added.
         boolean mayWrite =
                 steps.stream()
                         .noneMatch(step ->
@@ -106,8 +109,7 @@ public final class BulkPlanGenerator {
 
     /**
      * Adds writes that wait on a slow link or at a paused node, and their repetition at another
-     * node. Some arrive just before their deadline, and their node is paused before they have a
-     * version. Soon after the client has given up, another one writes one of the keys.
+     * node. Some writes arrive just before their deadline, and their node is paused before it has assigned their versions. Soon after the client has given up, another client writes one of the keys.
      */
     private void addAbandonedWrites(List<PlanStep> steps, long atMillis, boolean mayPause) {
         int node = writer(random.nextInt(spec.nodes()));
@@ -155,12 +157,18 @@ public final class BulkPlanGenerator {
         return spec.comparison() == SimClusterSpec.Comparison.NEVER;
     }
 
-    /** Returns the node, unless the plan relies on hints, and kills this node at any time. */
+    /**
+     * Returns the coordinator for a write, which is usually {@code node}. A plan that relies on
+     * hints may kill its last node at any time, so the first node is used instead of the last.
+     */
     private int writer(int node) {
         return reliesOnHints() && node == spec.nodes() - 1 ? 0 : node;
     }
 
-    /** Returns the time, or an earlier one if the hints must be stored before their nodes die. */
+    /**
+     * Returns the time for a write, which is usually {@code atMillis}. A plan that relies on hints
+     * gets an earlier time, so that the hints are stored before the nodes that hold them restart.
+     */
     private long timeOfWrite(long atMillis) {
         return reliesOnHints() ? atMillis % PlanTheme.HINTED_WRITES_MILLIS : atMillis;
     }
@@ -201,7 +209,10 @@ public final class BulkPlanGenerator {
                 complete);
     }
 
-    /** Returns a key, a text between two keys, or usually no bound. */
+    /**
+     * Returns a bound for the range of a list: usually none, and sometimes a key or a text between
+     * two keys.
+     */
     private String bound() {
         String key = SimClusterSpec.key(ranges.nextInt(spec.keys())).toString();
         return switch (ranges.nextInt(8)) {

@@ -10,14 +10,16 @@ import java.util.Set;
 
 /**
  * Generates plans in which dead entries are removed early. The faults and requests are those of a
- * plan of another kind. So its hints, absences and backups last longer than the tombstones, but not
- * as long as the grace.
+ * plan of another kind. So hints, absent nodes and backups can be older than a removed tombstone, although they are younger than the grace period.
  */
 public final class EarlyRemovalPlanGenerator {
 
     public static final long FIRST_SEED = 8_000_000_000L;
 
-    /** The first seeds of the other kinds, one of which is drawn. */
+    /**
+     * The kinds of plans on which these plans are based, each given by its first seed. One of them
+     * is drawn.
+     */
     private static final List<Long> KINDS =
             List.of(
                     0L,

@@ -69,7 +69,10 @@ public final class OperatorPlanGenerator {
         GROW,
         /** Replaces a disk while a new node still copies, and cannot reach the other old nodes. */
         REPLACE_DISK_DURING_JOIN,
-        /** Starts one node with a wrong file, an old one, or the default that stands for none. */
+        /**
+         * Starts one node with a wrong or outdated {@code nodes.json}, or with the default that
+         * applies if there is no file.
+         */
         USE_WRONG_FILE,
         /** Restarts a node whose network comes up late, while another one is dead. */
         RESTART_BESIDE_DEAD_NODE,
@@ -83,7 +86,9 @@ public final class OperatorPlanGenerator {
         RESTORE_BESIDE_EMPTY_FOLDERS
     }
 
-    /** What operators do with folders and files although the manual does not say so. */
+    /**
+     * Things that operators do with folders and files, although the manual does not recommend them.
+     */
     private enum Habit {
         /** Restores a node from a copy of the cluster that has run by itself. */
         RESTORE_FROM_FORK,
@@ -93,9 +98,15 @@ public final class OperatorPlanGenerator {
         SHRINK_FILE_AFTER_STOP,
         /** Deletes the folder of a running node. */
         DELETE_FOLDER,
-        /** Restores half of the nodes or more from one such copy, so that the others believe it. */
+        /**
+         * Restores at least half of the nodes from one separately run copy of the cluster, so that
+         * the other nodes trust its state.
+         */
         RESTORE_MOST_FROM_FORK,
-        /** Restores a node from such a copy just before, during or after a join. */
+        /**
+         * Restores a node from a separately run copy of the cluster just before, during or after a
+         * join.
+         */
         RESTORE_FROM_FORK_DURING_JOIN
     }
 
@@ -122,10 +133,10 @@ public final class OperatorPlanGenerator {
         w = usual ? 2 : 1 + random.nextInt(n);
     }
 
-    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    /** Generates a plan that has only faults of the given kinds. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, faultKinds);
-        // After two rounds of actions come as many seeds with habits as one round has.
+        // The seeds come in blocks with one seed for each action. Every third block uses habits instead of actions.
         boolean habit = (seed - FIRST_SEED) / Action.values().length % 3 == 2;
         SimClusterSpec spec =
                 habit
@@ -136,7 +147,7 @@ public final class OperatorPlanGenerator {
         return new SimulationPlan(seed, spec, generator.steps);
     }
 
-    /** The seeds with habits take them in turn. */
+    /** Returns the habit of a seed. The seeds that use habits cycle through all habits. */
     private static Habit habitOf(long seed) {
         int round = Action.values().length;
         long earlier = (seed - FIRST_SEED) / (3L * round) * round + seed % round;
@@ -199,8 +210,9 @@ public final class OperatorPlanGenerator {
     }
 
     /**
-     * Whether a new node finds W new owners for each of its partitions. It cannot tell this from
-     * the first start of a cluster, and so answers without the data of the old nodes (P5).
+     * Whether there is a new node all of whose partitions have at least W new owners. For such a
+     * node, the start looks like the first start of a cluster, so it answers without the data of
+     * the old nodes. This is an exception to promise P5.
      */
     private boolean mayStartAlone(long members, int firstNewNode) {
         Ring ring = SimCluster.ring(spec(0).config(members));
@@ -252,7 +264,8 @@ public final class OperatorPlanGenerator {
         useFileFor(at, node, 3_000 + delay(), members | 1L << node);
         if (w > 1 && random.nextInt(3) == 0) { // on a new machine
             restartWithEmptyDisk(at, node);
-            strictHolds = false; // It takes itself for a new cluster until it meets the others.
+            // The node regards itself as part of a new cluster until it meets the others.
+            strictHolds = false;
         }
         if (random.nextInt(2) == 0) {
             restartAll(at);
@@ -260,7 +273,10 @@ public final class OperatorPlanGenerator {
         return finish(at, at + 3_000 + MAX_DELAY_MILLIS);
     }
 
-    /** Only the requests at the end must succeed (P3), so there are no other faults. */
+    /**
+     * Restarts a node while another node is dead. The plan has no other faults, because its
+     * requests must succeed (P3).
+     */
     private SimClusterSpec restartBesideDeadNode() {
         useUsualQuorums();
         int dead = random.nextInt(nodes);
@@ -286,7 +302,10 @@ public final class OperatorPlanGenerator {
         return spec;
     }
 
-    /** The node can notice that it lacks data only once it meets a peer that has seen more. */
+    /**
+     * Restores a backup on a node that at first reaches only a peer that has missed the same
+     * writes. The restored node can notice that it lacks data only when it meets the third node.
+     */
     private SimClusterSpec restoreBesideCutOffNode() {
         useUsualQuorums();
         nodes = 3;
@@ -313,7 +332,7 @@ public final class OperatorPlanGenerator {
         backUpAndRestore(anyBackup(), node, copied, at);
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
-            strictHolds = false; // Nobody remembers that the node had more data (P13).
+            strictHolds = false; // No peer remembers that the node had more data (P13).
         } else if (random.nextInt(2) == 0) {
             cutFor(at - 1, node, another(node), delay());
         }
@@ -347,7 +366,7 @@ public final class OperatorPlanGenerator {
                 kind, random.nextInt(nodes), copied, at, /* forkOptions= */ random.nextInt(4));
         if (random.nextInt(2) == 0) {
             restartAll(at - 1);
-            strictHolds = false; // Nobody remembers that the node had more data (P13).
+            strictHolds = false; // No peer remembers that the node had more data (P13).
         }
         strictHolds &= w > 1;
         return finish(at, at + MAX_DELAY_MILLIS);
@@ -384,7 +403,10 @@ public final class OperatorPlanGenerator {
         return finishFork(at);
     }
 
-    /** Gives nodes the folders of one copy, which has removed a tombstone; returns the time. */
+    /**
+     * Gives nodes their folders from one separately run copy of the cluster, which has removed a
+     * tombstone. Returns the time of the restore.
+     */
     private long restoreFromFork(int... restored) {
         long at = SETTLED_MILLIS + FORK_MILLIS + random.nextInt(MAX_DELAY_MILLIS);
         int forkOptions = 2 + random.nextInt(2);
@@ -395,12 +417,18 @@ public final class OperatorPlanGenerator {
         return at;
     }
 
-    /** The first requests end long before the fork's removal, and the fork lacks most of them. */
+    /**
+     * Completes a plan with a fork. The first requests end long before the fork removes its
+     * tombstone, and the fork lacks most of their writes.
+     */
     private SimClusterSpec finishFork(long atMillis) {
         return finish(atMillis + 8_000, atMillis + MAX_DELAY_MILLIS);
     }
 
-    /** The file lacks N nodes, and so may lack all owners of a key. */
+    /**
+     * For a while, runs only some of the nodes, with a {@code nodes.json} that lists only them. The
+     * file leaves out N nodes, so it may leave out all owners of a key.
+     */
     private SimClusterSpec shrinkFileAfterStop() {
         n = Math.min(n, 3);
         r = Math.min(r, n);
@@ -441,7 +469,10 @@ public final class OperatorPlanGenerator {
         }
     }
 
-    /** Returns a delay that is as often below three seconds as it is long. */
+    /**
+     * Returns a random delay. In half of the cases it is at most three seconds, and otherwise at
+     * most {@link #MAX_DELAY_MILLIS}.
+     */
     private long delay() {
         return random.nextInt(random.nextInt(2) == 0 ? 3_000 : MAX_DELAY_MILLIS);
     }

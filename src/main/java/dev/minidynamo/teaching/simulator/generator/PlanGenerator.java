@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates a plan from a seed: a theme and a shape, a random subset of all faults at random rates
+ * Generates a plan from a seed: a theme and a cluster, a random subset of all faults at random rates
  * (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
  *
  * <p>At most W−1 disks are destroyed, so that all promises in {@code docs/promises.md} hold in
@@ -87,7 +87,8 @@ public final class PlanGenerator {
 
     private final long seed;
     private final SimRandom random;
-    private final SimRandom late; // separate, so that the numbers from "random" stay the same
+    // A separate generator for delays, so that drawing them does not change the numbers from "random".
+    private final SimRandom late;
     private final List<PlanStep> steps = new ArrayList<>();
     private int destructionsLeft;
     private int removalsLeft;
@@ -180,7 +181,8 @@ public final class PlanGenerator {
         if (seed >= SPEEDS) {
             DiskAndLinkDelayGenerator speeds = new DiskAndLinkDelayGenerator(late, spec, steps);
             speeds.add();
-            if (theme != SOME_DOWN && theme != FULL_DISK) { // there, some nodes must be healthy
+            // In these two themes, some nodes must stay healthy.
+            if (theme != SOME_DOWN && theme != FULL_DISK) {
                 speeds.addLateOperations();
             }
         }

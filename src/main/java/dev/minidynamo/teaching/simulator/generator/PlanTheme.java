@@ -12,7 +12,7 @@ import java.util.Set;
  * The theme of a plan. Most plans are fully random; the others create situations that would rarely
  * occur by chance.
  */
-@SuppressWarnings("ImmutableEnumChecker") // nobody changes the menus
+@SuppressWarnings("ImmutableEnumChecker") // The sets of faults are never modified.
 enum PlanTheme {
     ANYTHING(),
 

@@ -62,7 +62,7 @@ public final class SmallLimitsPlanGenerator {
         this.faultKinds = faultKinds;
     }
 
-    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    /** Generates a plan that has only faults of the given kinds. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         SmallLimitsPlanGenerator generator = new SmallLimitsPlanGenerator(seed, faultKinds);
         SimClusterSpec spec =
@@ -125,7 +125,7 @@ public final class SmallLimitsPlanGenerator {
         for (int key = KEYS; key < spec.keys(); key++) { // keys that only these two have
             request(spec, down - 200 - random.nextInt(1_000), Verb.PUT, one, key);
         }
-        // An owner keeps the hints of these writes, and they expire. So the two have to copy them.
+        // The two absent nodes miss these writes. Another owner keeps the hints, which expire before the two nodes return. So these nodes have to copy the keys.
         for (int key = 0; key < KEYS; key++) {
             int owner =
                     spec.byOwnership(key).stream()
@@ -165,7 +165,10 @@ public final class SmallLimitsPlanGenerator {
         return spec;
     }
 
-    /** Returns the shape, and adds a write of each of the first keys. */
+    /**
+     * Returns the specification of the cluster, and adds a write for each of the first {@link
+     * #KEYS} keys.
+     */
     private SimClusterSpec begin(
             int nodes, int spares, SimClusterSpec.Traffic traffic, long activeMillis) {
         SimNetwork.Rates rates =

@@ -24,7 +24,10 @@ final class ThemeFaultGenerator {
      */
     private static final int MAX_SILENT_NODES = 2;
 
-    /** The time at which a node is connected again that has trusted its wrong clock. */
+    /**
+     * The time at which the node with the wrong clock is connected again, in {@link
+     * PlanTheme#MISLED}.
+     */
     static final int MISLED_MILLIS = 12_600;
 
     private final SimRandom random;

@@ -55,7 +55,7 @@ public final class UnequalNodesPlanGenerator {
         this.nodes = Math.max(3, 2 + random.nextInt(4));
     }
 
-    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    /** Generates a plan that has only faults of the given kinds. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         UnequalNodesPlanGenerator generator = new UnequalNodesPlanGenerator(seed, faultKinds);
         generator.addRequests();

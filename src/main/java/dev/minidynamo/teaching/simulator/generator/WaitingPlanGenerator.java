@@ -16,8 +16,7 @@ import java.util.Set;
 
 /**
  * Generates plans whose clients wait for keys and lists (P17), most of them at one node. Values are
- * written, deleted and expire meanwhile. In half of the plans, some keys behind the pages are
- * written all the time, so that the lists get signals in vain.
+ * written, deleted and expire meanwhile. In half of the plans, some keys that sort after the watched pages are written all the time, so that the waiting lists are woken although their pages have not changed.
  */
 public final class WaitingPlanGenerator {
 
@@ -37,7 +36,10 @@ public final class WaitingPlanGenerator {
 
     private static final int WAIT_MILLIS = 5_000;
 
-    /** Leaves more than the longest time of P17 after the last expiry of a lease. */
+    /**
+     * The length of the plan. After the last lease has expired, more time remains than promise P17
+     * allows for reporting a change.
+     */
     private static final int ACTIVE_MILLIS = 20_000;
 
     private static final List<FaultKind> FAULTS =
@@ -65,7 +67,7 @@ public final class WaitingPlanGenerator {
         this.busy = random.nextInt(2) == 0;
     }
 
-    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    /** Generates a plan that has only faults of the given kinds. */
     static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         WaitingPlanGenerator generator = new WaitingPlanGenerator(seed);
         generator.addWrites();
@@ -102,7 +104,7 @@ public final class WaitingPlanGenerator {
                     key,
                     lease ? 3_000 + random.nextInt(4_000) : 0);
         }
-        // A change of the pages interrupts the signals in vain, and so does the end of a wait.
+        // Busy plans change the watched pages seldom. Each change, like the end of a wait, interrupts the series of needless wake-ups that these plans test.
         for (int i = busy ? random.nextInt(3) : 2 + random.nextInt(8); i > 0; i--) {
             int key = random.nextInt(KEYS_OF_A_ROLE);
             switch (random.nextInt(3)) {

@@ -37,8 +37,8 @@ public class LessonsController {
     private final Semaphore permits = new Semaphore(8);
 
     /**
-     * Whether this program contains the one for browsers, in which visitors' rules run. Packages
-     * do; the compiled classes alone do not.
+     * Whether the build for browsers is included, which runs the rules that visitors write. It is
+     * in the packaged program, but not among the compiled classes alone.
      */
     private final boolean rules =
             LessonsController.class.getResource("/static/js/simulate/program.wasm") != null;

@@ -61,7 +61,10 @@ final class ReplayCache {
     private final Map<Long, CachedReplay> replays = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** The number of the last replay. Those of an earlier process of the dashboard are lower. */
+    /**
+     * The number of the last replay. It starts at the current time, so that the numbers from an
+     * earlier process of the dashboard are lower.
+     */
     private long last = System.currentTimeMillis();
 
     /** Keeps a replay, and returns its number. */

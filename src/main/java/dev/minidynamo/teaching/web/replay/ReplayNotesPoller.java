@@ -42,13 +42,19 @@ public final class ReplayNotesPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplayNotesPoller.class);
 
-    /** Weighs the notes that a crash loses against the load on the nodes. */
+    /**
+     * A compromise: a longer interval loses more notes in a crash, and a shorter one puts more load
+     * on the nodes.
+     */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** Short, because a kill waits for this read. */
     private static final Duration TIMEOUT = Duration.ofMillis(700);
 
-    /** Ends a read of a node that takes notes faster than they are read; a kill waits for it. */
+    /**
+     * The maximum number of pages in one read. Without it, the read would never end if a node takes
+     * notes faster than they are read, and a kill waits for the read.
+     */
     private static final int MAX_PAGES = 8;
 
     /** The time after which a node that takes no notes is asked again. */
