@@ -40,7 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What §4 of the Dynamo paper says of its store, and this one keeps: a test for each claim. Five
+ * One test for each claim in §4 of the Dynamo paper that also holds for this store. Five
  * nodes hold three copies of each key; two must answer a read, and two must store a write.
  */
 @DisplayName("The Dynamo paper, §4")

@@ -23,7 +23,10 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
-/** A simulation can only find mistakes in the handling of answers that nodes get in it. */
+/**
+ * Checks that the simulations provoke every reason for a refusal. They can find a mistake in the
+ * handling of a refusal only if some node receives that refusal.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class RefusalsTest {
@@ -34,7 +37,7 @@ class RefusalsTest {
     /** A seed of {@code sim/seeds.txt} with reasons that few other seeds have. */
     private static final long RARE = PlanGenerator.SPEEDS + 50;
 
-    /** Has its place in the messages, but no version gives it. */
+    /** Reasons that the message format defines, but that no release sends. */
     private static final Set<Reason> UNUSED = EnumSet.of(Reason.STORAGE_FAILED);
 
     private final Set<Reason> missing =

@@ -25,7 +25,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** What a failure tells: shown with planted bugs, since the product has none to show it with. */
+/**
+ * Tests the report of a failing seed. It uses planted bugs, because the real code has no failing
+ * seed.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class SeedRunnerTest {

@@ -147,7 +147,7 @@ class WhatClientsSeeTest {
         start(3);
         story.put(owner1, LUNCH, "soup", w(2, mode));
         story.fillDisk(owner1);
-        for (int i = 0; i < 80; i++) { // until what was set aside for this is used up
+        for (int i = 0; i < 80; i++) { // until the reserved space of the log is used up
             story.put(owner1, LUNCH, "fish " + i, w(2, mode));
         }
         assertThat(holds(owner1, "fish 79")).isFalse();

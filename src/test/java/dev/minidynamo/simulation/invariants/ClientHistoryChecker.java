@@ -40,19 +40,21 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * What the clients asked and got.
+ * Records the requests of clients and their answers, and checks these rules:
  *
  * <ul>
- *   <li>I2: every value read was written to that key, by a put that had begun before, and has not
- *       expired; every tombstone read was asked for ({@link TombstoneOriginChecker}).
- *   <li>I5: no primary answers a read with something older than a delete that all owners held.
- *   <li>I6: {@link StrictHistoryChecker}.
- *   <li>P3: a key that all owners held does not read as one that was never there: whoever holds
- *       neither copy nor hint of it knows nothing.
- *   <li>P5: every answer tells whether it was strict, with quorums that overlap.
- *   <li>I9: what a rejected put wrote is never read.
- *   <li>I11: every request ends within its timeout, as long as its coordinator runs.
- *   <li>P8: what a node stamps is above everything that was seen of it before, restarts included.
+ * <li>I2: every value that is read was written to that key by a put that had begun before, and has
+ * not expired. Every tombstone that is read comes from a client's delete ({@link
+ * TombstoneOriginChecker}).
+ * <li>I5: no primary answers a read with something older than a delete that all owners held.
+ * <li>I6: {@link StrictHistoryChecker}.
+ * <li>P3: a key that all owners held is not reported as never written. A node that holds neither a
+ * copy nor a hint of the key is no evidence that the key is missing.
+ * <li>P5: every answer says correctly whether the request was strict, with quorums that overlap.
+ * <li>I9: the value of a rejected put is never read.
+ * <li>I11: every request ends within its timeout, as long as its coordinator runs.
+ * <li>P8: each version that a node assigns is higher than all versions of this node that were seen
+ * before, even across restarts.
  * </ul>
  */
 public final class ClientHistoryChecker
@@ -61,7 +63,10 @@ public final class ClientHistoryChecker
     private static final long TIMEOUT_MILLIS = 1_000;
     static final long SLACK_MILLIS = 700;
 
-    /** How far off a node may be that has heard the clocks of all others, some of them late. */
+    /**
+     * The allowed error of a node's estimate of the time. The node computes it from the clocks of
+     * the other nodes, whose messages can be late.
+     */
     private static final long CLOCK_ERROR_MILLIS = 2_000;
 
     /** How long a request may take at the most. */
@@ -114,7 +119,10 @@ public final class ClientHistoryChecker
         return values;
     }
 
-    /** How many gets a node may still be at, of those that it was asked. */
+    /**
+     * Returns an upper bound for the number of gets on which a node may still be working as their
+     * coordinator.
+     */
     long getsUnderWay(SimNode node) {
         long since =
                 Math.min(
@@ -345,8 +353,8 @@ public final class ClientHistoryChecker
     }
 
     /**
-     * The first hint for a node takes about ten syncs. On a slow disk, several such hints outlast a
-     * request.
+     * Whether a fallback with a slow disk is still creating the log for its first hint for an
+     * owner. This takes about ten syncs, so several such hints can take longer than a request may.
      */
     private boolean isCreatingHintLog(RecordedOperation operation, ReplicaAnswer answer) {
         SimNode node = cluster.nodes.get(SimClusterSpec.index(answer.node()));
@@ -375,8 +383,8 @@ public final class ClientHistoryChecker
     }
 
     /**
-     * P5: every answer tells whether it was strict, with quorums that overlap, on the ring on which
-     * it was asked or on that of the answer.
+     * P5: checks that an answer says correctly whether the request was strict, with quorums that
+     * overlap. The ring at the start of the request or the ring at its answer may decide this.
      */
     private void saysWhatItWas(RecordedOperation operation, boolean strict) {
         SimNode node = cluster.nodes.get(operation.request.node());
@@ -389,14 +397,20 @@ public final class ClientHistoryChecker
                 () -> "says that strict was " + strict + ": " + operation);
     }
 
-    /** A newcomer with a newer file may have passed the ring that the others still had. */
+    /**
+     * Whether the answer is correct for any ring of the run. During the request, a new node with a
+     * newer {@code nodes.json} may briefly have had the ring that the other nodes still had.
+     */
     private boolean passedAnotherRing(RecordedOperation operation, boolean strict) {
         return IntStream.range(0, cluster.rings())
                 .mapToObj(ring -> cluster.ring(ring).members().config())
                 .anyMatch(config -> strict == operation.isStrictIn(config));
     }
 
-    /** Whether what it had to meet may have been lost since it began. */
+    /**
+     * Whether a node has lost power since the request began, so that writes which the request
+     * should have found may be gone.
+     */
     private boolean lostPower(RecordedOperation operation) {
         return monitor.unsynced().lastLossNanos() >= operation.invokedNanos;
     }
@@ -414,7 +428,10 @@ public final class ClientHistoryChecker
                                 + operation);
     }
 
-    /** P8: a put was stamped after all that its coordinator was seen to stamp before. */
+    /**
+     * P8: checks that a put's version is higher than all versions that its coordinator was seen to
+     * assign before the put began.
+     */
     void sawPut(Key key, Cell.Live cell) {
         RecordedOperation source = monitor.putOf(key, cell);
         if (source != null) {
@@ -455,7 +472,7 @@ public final class ClientHistoryChecker
         return monitor.versions().isDeadSince(key, version, SimNodeOptions.GRACE_MILLIS - 1_500);
     }
 
-    /** Whether a node has answered that cannot know that it has lost data. */
+    /** Whether the answer "missing" came from a node that has lost data and cannot know this. */
     private boolean comesFromHiddenLoss(ReadOutcome outcome) {
         return PlanQueries.hidesLostData(monitor.plan())
                 && outcome.replicas().stream()
@@ -532,7 +549,10 @@ public final class ClientHistoryChecker
         return strict;
     }
 
-    /** I11 at the end: nothing is without an answer whose coordinator ran all the time. */
+    /**
+     * I11 at the end: checks that every request was answered, unless its coordinator was
+     * interrupted.
+     */
     void checkAllEnded() {
         for (RecordedOperation operation : operations.values()) {
             SimNode node = cluster.nodes.get(operation.request.node());
@@ -543,7 +563,10 @@ public final class ClientHistoryChecker
         }
     }
 
-    /** P3: those requests were served that must be; a sloppy read may find nothing. */
+    /**
+     * P3: checks that the requests which must succeed have succeeded. A sloppy read may find
+     * nothing.
+     */
     public void checkServed() {
         for (RecordedOperation operation : operations.values()) {
             InvariantViolation.check(

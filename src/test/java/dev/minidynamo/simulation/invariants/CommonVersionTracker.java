@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What all owners of a key held at one time: its least version, and the newest delete among what
- * that covers. A change of the ring makes other owners, so each ring has its own account.
+ * Tracks for each key the newest version that all its owners have had at the same time, and the
+ * newest delete up to that version. An owner with a newer version counts as having the older one.
+ * Each ring is tracked separately, because it has different owners.
  */
 final class CommonVersionTracker {
 
@@ -28,12 +29,15 @@ final class CommonVersionTracker {
         this.monitor = monitor;
     }
 
-    /** The highest version of which all owners on a ring held this or a newer one, or null. */
+    /**
+     * Returns the highest version such that all owners on a ring held it or a newer one; null if
+     * there is none.
+     */
     Version held(int ring, Key key) {
         return ring < held.size() ? held.get(ring).get(key) : null;
     }
 
-    /** The same of any ring. */
+    /** Returns the highest result of {@link #held} among all rings, or null. */
     Version heldOnAnyRing(Key key) {
         return held.stream()
                 .map(versions -> versions.get(key))
@@ -53,7 +57,10 @@ final class CommonVersionTracker {
         return ring < deleted.size() ? deleted.get(ring).get(key) : null;
     }
 
-    /** A node that does not own the key has given up its copy: each owner had to take it (P4). */
+    /**
+     * P4: called when a node that does not own the key has dropped its copy. Checks that all owners
+     * on some ring had stored this version or a newer one.
+     */
     void givenUp(SimNode node, Key key, Version version) {
         InvariantViolation.check(
                 IntStream.range(0, cluster.rings())
@@ -69,7 +76,10 @@ final class CommonVersionTracker {
         return highest != null && !version.isNewerThan(highest);
     }
 
-    /** A node has taken in something of the key, or synced it, or there is another ring. */
+    /**
+     * Updates the versions of a key. Called when a node has stored or synced a version of the key,
+     * and when there is a new ring.
+     */
     void changed(Key key) {
         for (int ring = 0; ring < cluster.rings(); ring++) {
             changed(ring, key);
@@ -80,7 +90,10 @@ final class CommonVersionTracker {
         }
     }
 
-    /** A store reports a change when it finds damage, but not when it later drops the entry. */
+    /**
+     * Whether an owner may have dropped a damaged copy of the key. The store has to be asked,
+     * because it reports a change when it finds damage, but not when it later drops the entry.
+     */
     private static boolean hasDroppedDamagedCopy(SimNode owner, Key key) {
         return owner.opened() != null
                 && owner.opened().store().damage().mayHaveUnindexedRecord(key);

@@ -165,7 +165,8 @@ final class ConditionChecker {
     }
 
     /**
-     * A concurrent write without a condition is acknowledged even if each owner already holds the
+     * Whether a concurrent write without a condition has a version between the two cells. Such a
+     * write is acknowledged even if no store ever holds it, because each owner already has the
      * newer cell.
      */
     private boolean overlookedUnstoredWrite(

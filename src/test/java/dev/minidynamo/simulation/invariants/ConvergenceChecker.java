@@ -24,14 +24,13 @@ import java.util.stream.Stream;
  * What must hold some time after all faults have ended and the clients have become quiet.
  *
  * <ul>
- *   <li>I1: of each acknowledged version, or a newer one, the owners hold a copy.
- *   <li>I3: all owners hold the same cell, at least as new as what is owed ({@link
- *       LostWriteChecker}).
+ *   <li>I1: the owners hold each acknowledged version, or a newer one.
+ *   <li>I3: all owners hold the same cell, which is at least as new as {@link LostWriteChecker#owed} requires.
  *   <li>I4: no hint is left.
  *   <li>I9: no cell is that of a rejected put or delete.
  *   <li>I10: nodes that do not own a key hold nothing for it.
  *   <li>I11: nothing is in flight or queued.
- *   <li>P7: what is dead is forgotten once the grace is over.
+ *   <li>P7: tombstones and expired values are removed once the grace period is over.
  * </ul>
  */
 public final class ConvergenceChecker {
@@ -48,7 +47,7 @@ public final class ConvergenceChecker {
         this.n = PlanQueries.highestN(cluster.plan);
     }
 
-    /** What still keeps the cluster from having converged; empty if nothing does. */
+    /** Describes why the cluster has not converged yet; returns an empty text if it has. */
     public String pending() {
         if (!cluster.hasDesiredRing()) {
             return "the ring is not yet as wished";
@@ -104,7 +103,8 @@ public final class ConvergenceChecker {
                         + " holds "
                         + meta;
             } else if (node.node().store().read(key).isRefusal(Reason.UNREADABLE)) {
-                return key + " is damaged at " + node.id; // until found by this, and repaired
+                // This read makes the store notice the damage, so that the copy gets repaired.
+                return key + " is damaged at " + node.id;
             }
         }
         return "";
@@ -194,7 +194,10 @@ public final class ConvergenceChecker {
                 .anyMatch(hidden -> hidden.version().wallMillis() > millis);
     }
 
-    /** P7: what is left of that which was dead at this time; empty if nothing is. */
+    /**
+     * P7: describes a tombstone or expired value that was already dead at {@code deadSinceMillis}
+     * and has not been removed; returns an empty text if there is none.
+     */
     public String unreaped(Predicate<Key> keys, long deadSinceMillis) {
         for (SimNode node : cluster.members()) {
             if (node.node() == null) {

@@ -19,11 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * I12: what a store shows, or a replica acknowledges, is on the durable image of its disk; with
- * {@code sync=interval(T)} as soon as {@link UnsyncedDataTracker} says so.
+ * I12: every version that a store shows, or that a replica acknowledges, is on the durable image of
+ * its disk. With {@code sync=interval(T)}, {@link UnsyncedDataTracker} decides by when it must be
+ * there.
  *
- * <p>Exempt is a node whose disk misdirected a write and did not say so, and what was found durable
- * before its disk was damaged.
+ * <p>There are two exceptions: a node whose disk has silently written to the wrong place, and
+ * versions that were found to be durable before the disk was damaged.
  */
 final class DurabilityChecker {
 
@@ -45,7 +46,10 @@ final class DurabilityChecker {
 
     // ---- what happens
 
-    /** The disk of a node was destroyed; of what it holds, this was durable before. */
+    /**
+     * Records that the disk of a node was damaged or destroyed. The versions in {@code shownBefore}
+     * were durable until then, and are not checked again.
+     */
     void destroyed(SimNode node, Collection<Version> shownBefore) {
         damaged.set(node.index);
         shownBeforeDamage.get(node.index).clear();
@@ -106,7 +110,10 @@ final class DurabilityChecker {
                         node.disk(), asHint ? "hints/" : "kv/", inRecord(version));
     }
 
-    /** Of a segment that is gone, the snapshot of the index tells some of what it held. */
+    /**
+     * Whether a version was durable before the disk was damaged. If its segment is gone, the
+     * snapshot of the index may still contain it.
+     */
     private boolean wasBeforeDamage(SimNode node, Version version) {
         return shownBeforeDamage.get(node.index).contains(version)
                 || (damaged.get(node.index)
@@ -118,7 +125,7 @@ final class DurabilityChecker {
         return ByteBuffer.allocate(8).putLong(version.timestamp()).array();
     }
 
-    /** The version in a record of the store or of a hint. */
+    /** Returns the bytes of a version as they appear in a record of the store or of a hint. */
     private static byte[] inRecord(Version version) {
         byte[] writer = version.writer().value().getBytes(StandardCharsets.US_ASCII);
         ByteBuffer out = ByteBuffer.allocate(9 + writer.length + 4);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** What {@code export --data-dir} finds in simulated folders. */
 public final class FolderContents {
 
-    /** So little that most plans need several passes. */
+    /** Small, so that the export needs several passes in most plans. */
     private static final long MAX_KEY_BYTES = 4 << 10;
 
     private FolderContents() {}

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * I13: a node that keeps refusing does not call itself healthy. A process that has been unable to
  * work for the same reason for {@value #MAX_SILENT_MILLIS} ms, without progress, reports a problem.
- * A process that ends keeps the rule too.
+ * Ending the process also satisfies this rule.
  */
 public final class HealthChecker {
 

@@ -30,10 +30,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Passes on what happens in a simulated cluster to the checks, which ask each other through it.
+ * Passes the events of a simulated cluster to the checkers, and gives them access to each other.
  *
  * <p>It checks one promise itself. P9: a full disk neither ends a node nor keeps it from starting,
- * and hints that filled the disk leave it.
+ * and hints that have filled the disk are still delivered and deleted.
  */
 public sealed class InvariantMonitor implements SimClusterListener permits StoryMonitor {
 
@@ -57,10 +57,16 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
     private SimulationPlan plan;
     private boolean mayBeMisled;
 
-    /** Whether a healthy node has believed a fork. Only I14 then says what must be left. */
+    /**
+     * Whether a healthy node has accepted the state of a fork, which is a copy of the cluster that
+     * has run separately. Then I14 is the only rule about which data must survive.
+     */
     private boolean misled;
 
-    /** Whether a fork's folder has consented to a removal of which it does not know the end. */
+    /**
+     * Whether a folder from a fork has consented to a removal of tombstones, but does not know how
+     * that removal ended.
+     */
     private boolean forkIsDisguised;
 
     public InvariantMonitor(SimCluster cluster) {
@@ -183,7 +189,9 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         return history.clients();
     }
 
-    /** What its store shows may be on its disk no more. */
+    /**
+     * Records damage to a disk. Versions that the node's store shows may no longer be on the disk.
+     */
     @Override
     public void damaged(SimNode node) {
         destroyed(node, stores.heldBy(node));
@@ -207,7 +215,10 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         removed(node);
     }
 
-    /** What the node holds is gone, since its disk was destroyed or it is taken out of the ring. */
+    /**
+     * Records that a node's data is gone, because its disk was destroyed or the node was removed
+     * from the ring.
+     */
     @Override
     public void removed(SimNode node) {
         lost.set(node.index);
@@ -221,7 +232,10 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         cluster.keys.forEach(heldByAll::changed);
     }
 
-    /** Not even the disk knows what was lost. */
+    /**
+     * Treats the disk as destroyed, because a misdirected write overwrites unknown data without any
+     * error.
+     */
     @Override
     public void misdirected(SimNode node) {
         destroyed(node);
@@ -320,7 +334,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
                 () -> node.id + " is not ready on a full disk, long after its start");
     }
 
-    /** P9: hints that filled a disk leave it. */
+    /** P9: checks that a node has delivered and deleted the hints that filled its disk. */
     @Override
     public void shouldHoldNoHints(SimNode node) {
         long left = node.node() == null ? 0 : node.node().hints().status().count();
@@ -342,7 +356,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         lostWrites.opened(node, assembled);
     }
 
-    /** A store is back at what it had synced. */
+    /** Records a power loss, after which the node has only the data that it had synced. */
     @Override
     public void powerLost(SimNode node) {
         if (!unsynced().possible()) {
@@ -412,7 +426,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         unsynced().answered(node, request, reply);
     }
 
-    /** What a message or an answer has told of a key. */
+    /** Records a cell that has appeared in a message or in an answer to a client. */
     void saw(Key key, Cell cell) {
         timestampChecker.saw(cell.version());
         versions.saw(key, cell);

@@ -14,8 +14,10 @@ public final class InvariantViolation extends RuntimeException {
     private final long millis;
 
     /**
-     * @param invariant its number, such as {@code I7}
-     * @param millis when one sees it
+     * Creates a violation that became visible at a known time.
+     *
+     * @param invariant the name of the invariant, such as {@code I7}
+     * @param millis the simulated time at which the violation became visible
      */
     InvariantViolation(String invariant, String what, long millis) {
         super(invariant + ": " + what, null, false, false);
@@ -23,12 +25,15 @@ public final class InvariantViolation extends RuntimeException {
         this.millis = millis;
     }
 
-    /** One that is seen as soon as it is found. */
+    /** Creates a violation that became visible at the moment at which it was detected. */
     public InvariantViolation(String invariant, String what) {
         this(invariant, what, Long.MAX_VALUE);
     }
 
-    /** When one sees it in a life of so many milliseconds. */
+    /**
+     * Returns the time at which the violation became visible, in a run that lasted {@code lived}
+     * milliseconds.
+     */
     public long seenAt(long lived) {
         return Math.min(millis, lived);
     }
@@ -46,7 +51,10 @@ public final class InvariantViolation extends RuntimeException {
         return EXCUSED.orElse(Set.of()).contains(invariant);
     }
 
-    /** Throws unless the promise holds; {@code what} is asked only then. */
+    /**
+     * Throws a violation unless {@code holds} is true or the invariant is excused. {@code what} is
+     * evaluated only for a violation.
+     */
     public static void check(boolean holds, String invariant, Supplier<String> what) {
         if (!holds && !isExcused(invariant)) {
             throw new InvariantViolation(invariant, what.get());

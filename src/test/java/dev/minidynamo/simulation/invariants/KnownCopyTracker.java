@@ -17,7 +17,10 @@ final class KnownCopyTracker {
     private final UnsyncedDataTracker unsynced;
     private final int n;
 
-    /** For each number of copies the versions, and when they were known. */
+    /**
+     * For each key and each number of copies: the versions with so many copies, and the time at
+     * which this became known.
+     */
     private final Map<Key, List<TreeMap<Version, Long>>> known = new TreeMap<>();
 
     KnownCopyTracker(SimCluster cluster, UnsyncedDataTracker unsynced) {
@@ -34,14 +37,15 @@ final class KnownCopyTracker {
         known.put(key, byCopies);
     }
 
-    /** So many replicas hold this version, or a newer one. */
+    /** Records that {@code copies} replicas hold this version, or a newer one. */
     void add(Key key, Version version, int copies) {
         known.get(key).get(copies).putIfAbsent(version, cluster.loop.nowNanos());
     }
 
     /**
-     * The highest version of which any so many replicas hold one copy, since together with its
-     * holders they are more than N; null if there is none.
+     * Returns the highest version that every set of {@code replicas} replicas is sure to include;
+     * null if there is none. This is the case if {@code replicas} plus the number of the version's
+     * copies is greater than N.
      *
      * @param leastCopies versions with fewer copies are left out
      */

@@ -27,14 +27,13 @@ import java.util.function.Consumer;
  * P15: what the pages of lists contain.
  *
  * <p>When a page is requested, each key has a <i>floor</i>: the highest version that every read
- * with the same r and mode has to meet. A listed key must have this version or a newer one. A key
+ * with the same r and mode has to find. A listed key must have this version or a newer one. A key
  * may be left out only if it has no floor, or if a delete or an expiry may have hidden the floor.
  *
- * <p>Any r owners include one that holds what N-r+1 owners hold. So with R+W&gt;N, the floor is at
+ * <p>If N-r+1 owners hold a version, any r owners include one of them. So with R+W&gt;N, the floor is at
  * least each write that W owners have acknowledged, also a sloppy one.
  *
- * <p>P16: for a complete list, the floor is what clients were told. It is each write that more
- * nodes have acknowledged than the page names as unheard, wherever this write is now.
+ * <p>P16: for a complete list, the floor follows from the acknowledgements that clients have received. A write counts if more nodes have acknowledged it than the page reports as not heard from, wherever the write is stored now.
  */
 public final class ListChecker {
 
@@ -115,7 +114,10 @@ public final class ListChecker {
         return outcome -> ended(page, outcome);
     }
 
-    /** A coordinator that is no owner can be a fallback itself, which takes no message. */
+    /**
+     * Records the keys for which a fallback may answer a list's read. A coordinator that does not
+     * own the key can itself be the fallback, without any message.
+     */
     void asked(SimNode from, SimNode to, Request request) {
         if (!open.isEmpty()
                 && request instanceof Request.Read read

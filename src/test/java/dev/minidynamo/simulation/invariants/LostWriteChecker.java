@@ -21,23 +21,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What must not get lost, and who has it.
+ * Checks that no write is lost.
  *
  * <ul>
- *   <li>I1: at every moment some node whose disk is whole holds what was acknowledged, or something
- *       newer, as its own or as a hint; what was acknowledged with a w of its own, as long as fewer
- *       than w disks were destroyed.
- *   <li>I3: in the end the owners hold what was acknowledged, and what was read. What was read but
- *       never acknowledged is owed only while some disk that holds it is whole: no store can bring
- *       back what was on destroyed disks alone, and P1 speaks of acknowledged writes.
- *   <li>I1: if all folders are lost, the owners hold in the end what the restored backups held.
- *   <li>I4: a hint that is no longer held was taken by its target, or its loss was reported; one
- *       for a node that was taken out of the ring was taken by its holder.
+ * <li>I1: at every moment, some node with an intact disk holds each acknowledged version or a newer
+ * one, as its own copy or as a hint. For a write that was acknowledged with its own w, this holds
+ * as long as fewer than w disks were destroyed.
+ * <li>I3: in the end, the owners hold every version that was acknowledged or read, or a newer one.
+ * A version that was read but never acknowledged is required only while an intact disk holds it. No
+ * store can bring back data that was only on destroyed disks, and P1 covers only acknowledged
+ * writes.
+ * <li>I1: if all folders are lost, the owners hold in the end what the restored backups held.
+ * <li>I4: if a hint is gone, its target has stored the write, or the loss was reported. If the
+ * target was removed from the ring, the holder of the hint may have stored the write itself.
  * </ul>
  *
- * <p>A node that is taken out of the ring counts as a destroyed disk. A store loses nothing by
- * itself (I7), so I1 is looked at again when a cell is reaped, a copy is dropped or a disk
- * destroyed; while only hints hold a version, after every event.
+ * <p>A node that is removed from the ring counts as a destroyed disk. A store loses nothing by
+ * itself (I7), so I1 is checked again only when a dead entry is removed, a copy is dropped or a
+ * disk is destroyed. While only hints hold a version, I1 is checked after every event.
  */
 public final class LostWriteChecker {
 
@@ -70,24 +71,29 @@ public final class LostWriteChecker {
     /** A write was acknowledged with this w. */
     void acknowledged(Key key, Version version, int w) {
         acknowledged.add(key, version, w);
-        onlyHinted.add(key); // until the event is over
+        // The check after this event removes the key again if a store holds the write.
+        onlyHinted.add(key);
         if (monitor.unsynced().lastLossNanos() >= 0) {
             surfaced(key, version); // perhaps its copies were lost meanwhile
         }
     }
 
-    /** The highest version that more nodes have taken than disks were destroyed, or null. */
+    /**
+     * Returns the highest acknowledged version that was stored by more nodes than disks have been
+     * destroyed, or null.
+     */
     private Version acknowledged(Key key) {
         return acknowledgedWithout(0, key);
     }
 
-    /** Like {@link #acknowledged(Key)}, if so many further nodes are left out. */
+    /** Like {@link #acknowledged(Key)}, but as if {@code nodes} more disks had been destroyed. */
     Version acknowledgedWithout(int nodes, Key key) {
         return acknowledged.metBy(n - monitor.disksLost() - nodes, key, 0);
     }
 
     /**
-     * This version was read or acknowledged, or a disk was destroyed, or lost power, after that.
+     * Notes whether a version that a client has seen is no longer on any disk. Called when the
+     * version is read or acknowledged, and again after each loss of a disk or of power.
      */
     void surfaced(Key key, Version version) {
         boolean possible = monitor.disksLost() > 0 || monitor.unsynced().lastLossNanos() >= 0;
@@ -141,7 +147,9 @@ public final class LostWriteChecker {
         lookAtAll();
     }
 
-    /** A node is back at what it had synced. */
+    /**
+     * Records a power loss, after which the node has only the hints and copies that it had synced.
+     */
     void powerLost(SimNode node) {
         for (Hinted hint : List.copyOf(hints.keySet())) {
             if (hint.holder == node.index) {
@@ -168,7 +176,10 @@ public final class LostWriteChecker {
 
     // ---- what must hold
 
-    /** I3: the least version that the owners must hold in the end; null if they need none. */
+    /**
+     * I3: returns the lowest version that the owners may hold in the end; null if they need not
+     * hold any.
+     */
     Version owed(Key key) {
         if (monitor.isMisled()) {
             return null;
@@ -180,14 +191,16 @@ public final class LostWriteChecker {
                 isGone ? acknowledged(key) : version, inBackups.get(key));
     }
 
-    /** I1 for the keys of which no store holds what was acknowledged. */
+    /** I1: checks the keys whose acknowledged version is held only by hints. */
     void afterEvent() {
         if (!onlyHinted.isEmpty()) {
             List.copyOf(onlyHinted).forEach(this::lookAt);
         }
     }
 
-    /** I1: looks who holds what was acknowledged of a key. */
+    /**
+     * I1: checks that some store or hint holds the acknowledged version of a key, or a newer one.
+     */
     void lookAt(Key key) {
         Version version = acknowledged(key);
         if (version == null || isStored(key, version) || isForgotten(key, version)) {
@@ -213,7 +226,10 @@ public final class LostWriteChecker {
         return false;
     }
 
-    /** Looks at what a node that is down held last, of which its disk has what is synced. */
+    /**
+     * Whether some node has a hint with this version or a newer one. For a node that is down, the
+     * hints of its last process count, except those that a power loss has taken.
+     */
     private boolean isHinted(Key key, Version version) {
         for (SimNode node : cluster.nodes) {
             if (node.last() != null && !monitor.isLost(node)) {
@@ -267,7 +283,10 @@ public final class LostWriteChecker {
         return taken != null && taken.compareTo(version) >= 0;
     }
 
-    /** Whether the holder knows the target; a hint for another node is for the holder to take. */
+    /**
+     * Whether the target of a hint is on the holder's ring. If it is not, the holder has to store
+     * the write itself.
+     */
     private boolean onRing(Hinted hint) {
         SimNode holder = cluster.nodes.get(hint.holder);
         return cluster.isOn(holder.ring(), cluster.nodes.get(hint.target));

@@ -25,13 +25,13 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
     final byte[] value;
     final long invokedNanos;
 
-    /** The place of its beginning, and of its end, in the order of all of them. */
+    /** The positions of the request's start and end in the order of all starts and ends. */
     long began;
 
     long ended;
     long endedNanos;
 
-    /** What the coordinator went by when it was asked, and how many replicas it was to ask. */
+    /** The coordinator's configuration when the request arrived. */
     ClusterConfig cluster;
 
     /** The number of the ring on which the node was asked. */
@@ -39,10 +39,10 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
 
     int quorum;
 
-    /** The highest timestamp that the coordinator was seen to give out before. */
+    /** The highest timestamp that the coordinator was seen to assign before this request. */
     long stampFloor;
 
-    /** A version of which all owners held this or a newer one when this began, or null. */
+    /** A version such that all owners held it or a newer one when this request began, or null. */
     Version heldEverywhere;
 
     /** The delete that all owners held when this began, or null. */
@@ -124,14 +124,14 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
                 : found == null ? null : found.version();
     }
 
-    /** Whether quorums as this cluster has them make it behave as if there were one copy. */
+    /** Whether this request is strict and, with this configuration, has quorums that overlap. */
     boolean isStrictIn(ClusterConfig now) {
         boolean get = request.verb() == PlanStep.Verb.GET;
         int other = get ? now.w() : quorum >= now.w() ? now.r() : 0;
         return request.strict() && quorum + other > now.n();
     }
 
-    /** Whether there may be a version of a write in the world that no answer names. */
+    /** Whether this write may be stored somewhere under a version that no answer has reported. */
     boolean mayBeStored() {
         return !rejected() && !acknowledged();
     }

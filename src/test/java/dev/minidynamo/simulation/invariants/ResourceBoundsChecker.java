@@ -18,7 +18,7 @@ public final class ResourceBoundsChecker {
     private static final int MAX_CALLS = 20_000;
     private static final long COMPACTION_MILLIS = 20_000;
 
-    /** A large value with what goes with it. */
+    /** The size of a large value, including its key and metadata. */
     static final int VALUE_BYTES = SimulationPlan.LARGE_BYTES + 200;
 
     private final SimCluster cluster;
@@ -27,7 +27,10 @@ public final class ResourceBoundsChecker {
         this.cluster = cluster;
     }
 
-    /** Returns how many bytes the reads of a node may hold, which are counted afterwards. */
+    /**
+     * Returns how many bytes a node's reads may hold beyond the limit, because their size is
+     * counted only after they were admitted.
+     */
     public interface Reads {
         long bytes(SimNode node);
     }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * P9: room returns. Plans with unequal nodes end with a quiet time in which all members are up, but
+ * P9: deleted and expired keys give their space back. Plans with unequal nodes end with a quiet time in which all members are up, but
  * keep their limits. After it, only live keys may fill a node: it holds no dead entry, as a copy or
  * as a hint, and a full disk has been compacted.
  */
@@ -24,7 +24,10 @@ public final class RoomChecker {
     /** Half a segment. A compaction for less is not worth the copying. */
     private static final long MAX_GARBAGE_BYTES = 4 << 10;
 
-    /** The minimum age and several passes. The last client has ended before this time begins. */
+    /**
+     * Long enough for a dead entry to reach the minimum age, and for several passes that remove
+     * dead entries. The last client has ended before this time begins.
+     */
     private static final long REMOVAL_MILLIS = 30_000;
 
     private RoomChecker() {}
@@ -63,7 +66,8 @@ public final class RoomChecker {
     }
 
     /**
-     * The hint of a delete has to stay until the value is gone, which its full target may delay.
+     * Whether a member still has a live value of the key. The hint of a delete has to stay until
+     * that value is gone, which can take long if the hint's target is full.
      */
     private static boolean isAlive(SimCluster cluster, Key key, long nowMillis) {
         return cluster.members().stream()
@@ -72,8 +76,9 @@ public final class RoomChecker {
     }
 
     /**
-     * On full disks, the sweeper needs many ballots for an abandoned proposal, or cannot settle it
-     * at all. The entries of such a key have to go only after the healing.
+     * Whether the hidden keys of a key were in use until recently. On full disks, the sweeper needs
+     * many ballots to settle an abandoned proposal, or cannot settle it at all. The entries of such
+     * a key need to be removed only after the faults are healed.
      */
     private static boolean keepsSweeperBusy(SimCluster cluster, Key key, long nowMillis) {
         return cluster.members().stream()

@@ -35,18 +35,18 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What clients did to keys that keep siblings, and what must hold without one order of all writes.
+ * Sends and records the requests for keys that keep siblings. Their writes have no total order, so these keys have their own rules.
  *
  * <p>A client repeats a write after a 503, with the context of that answer. Some clients write a
  * value that another one has written before.
  *
  * <ul>
  *   <li>S1: no acknowledged value is gone unless a write had seen it.
- *   <li>S2: no version is there that a write replaced which has taken effect; so a client that
+ *   <li>S2: once a write has taken effect, the values that it has replaced are gone. So a client that
  *       reads before it writes makes no siblings of its own values.
  *   <li>S3: every value was written to this key, and was not rejected; a value that one client
  *       wrote is there once, however often it was repeated.
- *   <li>S4: no client is shown a value that has expired by the right time.
+ *   <li>S4: no client is shown a value that has expired according to the true time.
  *   <li>S5: no context is longer than its limit; {@link SiblingBoundsChecker} checks the stored
  *       copies.
  * </ul>
@@ -57,7 +57,10 @@ public final class SiblingHistoryChecker {
     private static final long REPEAT_AFTER_MILLIS = 200;
     private static final int MAX_ATTEMPTS = 4;
 
-    /** How far off a node may be that has heard the clocks of all others, some of them late. */
+    /**
+     * The allowed error of a node's estimate of the time. The node computes it from the clocks of
+     * the other nodes, whose messages can be late.
+     */
     private static final long CLOCK_ERROR_MILLIS = 2_000;
 
     /** A put or delete; its value is its number, or that of an earlier write. */
@@ -152,7 +155,10 @@ public final class SiblingHistoryChecker {
         return Key.utf8(SimClusterSpec.SIBLINGS + index);
     }
 
-    /** Has a client carry out a request: some puts are blind, all else reads before it writes. */
+    /**
+     * Lets a client carry out a request. Some puts are sent without a read; all other writes read
+     * the key first.
+     */
     public void invoke(PlanStep.Request request) {
         SimNode target = cluster.nodes.get(request.node());
         if (target.node() == null) {
@@ -213,7 +219,10 @@ public final class SiblingHistoryChecker {
                 true);
     }
 
-    /** S5. Returns what a node makes of the context that a client has got. */
+    /**
+     * S5: checks the length of a context that a client has received, and returns it as a node would
+     * decode it.
+     */
     private Siblings sentBack(Key key, String context) {
         InvariantViolation.check(
                 context.length() <= maxContextChars,
@@ -222,7 +231,10 @@ public final class SiblingHistoryChecker {
         return ContextCodec.decode(key, context);
     }
 
-    /** A context includes all values that were read, unless there are more than a key may have. */
+    /**
+     * Returns the values that a write with this context replaces. Checks that these are all values
+     * that were read, unless there are more than a key may have.
+     */
     private Siblings replacedBy(Siblings context, Siblings held) {
         List<Cell.Live> replaced =
                 held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
@@ -235,7 +247,10 @@ public final class SiblingHistoryChecker {
         return new Siblings(held.floor(), held.seen(), replaced);
     }
 
-    /** S4, as long as most clocks are right and the node knows one of them. */
+    /**
+     * S4: checks that no expired value is returned, provided that most clocks are right and the
+     * node knows at least one of them.
+     */
     private void checkExpiry(SimNode asked, ReadOutcome.Several found) {
         boolean knowsTheTime =
                 asked.node() != null && asked.node().failureDetector().knownClocks() >= 1;
@@ -358,7 +373,10 @@ public final class SiblingHistoryChecker {
                         || lostCopies.cardinality() < rounds.stored().required());
     }
 
-    /** S2 and S3 of what was found at any time; returns the numbers of the values. */
+    /**
+     * S2 and S3: checks siblings that were found at any time of the run, and returns the numbers of
+     * their values.
+     */
     public Set<Integer> check(Key key, Siblings held) {
         List<Integer> ids = new ArrayList<>();
         held.values().forEach(value -> ids.add(number(value)));
@@ -398,7 +416,7 @@ public final class SiblingHistoryChecker {
         return held.values().stream().map(Cell.Live::version).collect(Collectors.toSet());
     }
 
-    /** S1 and S2 of what all owners hold in the end. */
+    /** S1 and S2: checks the siblings that all owners hold in the end. */
     public void checkEnd(Key key, Siblings held) {
         check(key, held);
         for (Write write : writes.values()) {
@@ -411,7 +429,9 @@ public final class SiblingHistoryChecker {
         checkNothingLost(key, held.values());
     }
 
-    /** S1 of what is left of a key in the end. */
+    /**
+     * S1: checks that the values which are left of a key in the end include all that must survive.
+     */
     public void checkNothingLost(Key key, List<Cell.Live> left) {
         Set<Integer> found =
                 left.stream().map(SiblingHistoryChecker::number).collect(Collectors.toSet());

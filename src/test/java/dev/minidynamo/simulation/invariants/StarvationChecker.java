@@ -90,8 +90,7 @@ public final class StarvationChecker {
         // A single owner needs no messages, and writes many times before a rival is heard.
         int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
-        // The nodes take turns only after their writes have met. The node that wins first learns of
-        // that from a loser, and may begin its next write before.
+        // The nodes take turns only after their writes have collided. The node that wins the first collision learns of it from a loser, and may have begun its next write by then.
         boolean mayCollide = Set.of(node).containsAll(withEndedWrite);
         Consumer<WriteOutcome> next =
                 outcome -> {

@@ -20,14 +20,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What each store holds of each key, and has held before. Looks at a store whenever it changes.
+ * Tracks which version each store holds for each key, and checks these rules whenever a store changes:
  *
  * <ul>
  *   <li>I5: once all owners of a key hold a delete, no owner's store takes in anything older.
- *   <li>I7: the version that a store holds for a key never decreases, over crashes as well; it ends
- *       only by the reaping of a tombstone that is past its grace, or at a node that does not own
- *       the key, and then no restart brings it back.
- *   <li>P7: what is reaped was held by all owners, or something newer was. After an early removal,
+ *   <li>I7: the version that a store holds for a key never decreases, even across crashes. An entry disappears only if it is a tombstone whose grace period is over, or if the node does not own the key. No restart brings it back then.
+ *   <li>P7: a dead entry is removed only after all owners have held it or a newer version. After an early removal,
  *       no owner holds or takes in an older value. On a full disk, a restart may bring the dead
  *       entry back.
  * </ul>
@@ -115,7 +113,7 @@ final class StoreHistoryChecker {
         destroyed.set(node.index);
     }
 
-    /** What the node holds is gone. */
+    /** Forgets the versions of a node whose data is gone. */
     void removed(SimNode node) {
         held.get(node.index).clear();
     }
@@ -131,7 +129,7 @@ final class StoreHistoryChecker {
         changes.clear();
     }
 
-    /** A store is back at what it had synced. */
+    /** Records a power loss, after which a store has only the versions that it had synced. */
     void powerLost(SimNode node) {
         for (Key key : cluster.keys) {
             Version synced = monitor.unsynced().synced(node, key);

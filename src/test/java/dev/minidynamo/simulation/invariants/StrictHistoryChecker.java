@@ -13,21 +13,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the clients of strict requests were told, put to {@link LinearizabilityChecker}.
+ * I6: passes the answers to strict requests to the {@link LinearizabilityChecker}.
  *
- * <p>With {@code sync=interval(T)} a power loss takes what was acknowledged (P1), so nothing counts
- * that was told after one. Nor does a request count that was misled by a snapshot which no node
- * could recognise (P13).
+ * <p>With {@code sync=interval(T)}, a power loss can lose acknowledged writes (P1), so all answers
+ * after the first power loss are left out. A request is also left out if it got old data from a
+ * snapshot that no node could recognise as old (P13).
  */
 public final class StrictHistoryChecker {
 
     private static final long FORGOTTEN_MILLIS = SimNodeOptions.GRACE_MILLIS - 1_500;
 
     /**
-     * An answer.
+     * The answer to a strict request.
      *
-     * @param forgotten what had been dead for so long by then that nobody need hold it, the newest
-     *     first
+     * @param forgotten the versions that had been deleted or expired for so long by then that all
+     * nodes may have removed them, the newest first
      */
     private record Answer(RecordedOperation operation, List<Version> forgotten) {}
 
@@ -38,7 +38,7 @@ public final class StrictHistoryChecker {
         this.monitor = monitor;
     }
 
-    /** A strict request has written, or has found out what there is. */
+    /** Records a strict write or read that has succeeded. */
     void succeeded(RecordedOperation operation, ReplicaAnswersReport rounds) {
         if (monitor.unsynced().lastLossNanos() < 0
                 && !monitor.snapshots().hasMisled(operation.key, rounds)) {
@@ -71,7 +71,8 @@ public final class StrictHistoryChecker {
         RecordedOperation operation = answer.operation;
         if (operation.rejected()
                 && monitor.versions().cell(operation.key, operation.version()) == null) {
-            return; // A false condition names only a version. With N=1, no message shows its cell.
+            // The answer to a false condition has only a version. With N=1, no message contains the cell of that version, so its write is unknown.
+            return;
         }
         List<Version> possible = new ArrayList<>(answer.forgotten);
         // A backup can bring back an old tombstone after a newer one was removed. The client gets
@@ -101,7 +102,10 @@ public final class StrictHistoryChecker {
                 : version;
     }
 
-    /** With N=1, no message shows a value that its owner has coordinated. */
+    /**
+     * Returns the write that was acknowledged with this version, or null. This is needed with N=1,
+     * where no message contains a value whose owner has coordinated the write.
+     */
     private RecordedOperation acknowledgedAs(Key key, Version version) {
         return answers.stream()
                 .map(Answer::operation)
@@ -117,7 +121,7 @@ public final class StrictHistoryChecker {
     private RecordedOperation writeOf(Key key, Version version) {
         return switch (monitor.versions().cell(key, version)) {
             case null ->
-                    monitor.versions().isDelete(key, version) // which no message contained
+                    monitor.versions().isDelete(key, version) // a tombstone that was in no message
                             ? monitor.history().deletes().of(key, version)
                             : acknowledgedAs(key, version);
             case Siblings _ -> null;

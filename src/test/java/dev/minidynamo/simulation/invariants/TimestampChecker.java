@@ -13,10 +13,13 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.function.Supplier;
 
-/** The times that versions bear. P8: while most clocks are right, none is from the future. */
+/**
+ * Checks the timestamps of versions. P8: while most clocks are right, no version is from the
+ * future.
+ */
 final class TimestampChecker {
 
-    /** How far ahead a node may begin that has restarted, and a little. */
+    /** How far ahead of the true time the versions of a restarted node may be, plus a margin. */
     private static final long DRIFT_MILLIS = 4_000;
 
     private final SimCluster cluster;
@@ -48,20 +51,21 @@ final class TimestampChecker {
         return last[node.index];
     }
 
-    /** The right time. */
+    /** Returns the true time, which a correct clock shows. */
     long nowMillis() {
         return SimClock.START_MILLIS + cluster.loop.nowMillis();
     }
 
-    /** How long ago this version was given out, by the right time. */
+    /** Returns the true time minus the time in this version. */
     long ageMillis(Version version) {
         return nowMillis() - version.wallMillis();
     }
 
     /**
-     * Notes which nodes have to trust their own clocks. This is decided when a version is given
-     * out: by the time a store has it, its writer may know the other clocks, and the other nodes
-     * follow its hybrid clock even if no store ever has it.
+     * Notes how far ahead the hybrid clocks are of nodes that have to trust their own wall clocks.
+     * This must be noted when a version is assigned, not when it is stored. By then its writer may
+     * know the other clocks, and the other nodes follow its hybrid clock even if no store ever has
+     * the version.
      */
     void afterEvent() {
         long limit = Version.timestampOf(nowMillis() + DRIFT_MILLIS);

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where each tombstone comes from: a client's delete of that key, by the coordinator that stamped
- * it (I2, I9).
+ * Checks that each tombstone comes from a client's delete of that key, sent to the coordinator that
+ * assigned the tombstone's version (I2, I9).
  *
- * <p>An acknowledged delete names its version. Of one that has no answer, or not enough
- * acknowledgements, there is at most one tombstone.
+ * <p>The answer to an acknowledged delete contains its version. A delete without an answer, or with
+ * too few acknowledgements, can explain at most one tombstone.
  */
 final class TombstoneOriginChecker {
 
@@ -48,7 +48,10 @@ final class TombstoneOriginChecker {
         }
     }
 
-    /** P2: of the deletes that may have left a tombstone, one had no earlier deadline. */
+    /**
+     * P2: checks that a tombstone is not later than the deadlines of all deletes that may have left
+     * it.
+     */
     private void checkDeadline(Key key, Version tombstone) {
         InvariantViolation.check(
                 asked.get(key).stream()
@@ -83,7 +86,7 @@ final class TombstoneOriginChecker {
         return possible;
     }
 
-    /** No more tombstones of a key are in the world than were asked for. */
+    /** Checks that a key has no more tombstones than the deletes of clients can explain. */
     void check(Key key) {
         for (SimNode node : cluster.nodes) {
             TreeSet<Version> unexplained = new TreeSet<>(seen.get(key));

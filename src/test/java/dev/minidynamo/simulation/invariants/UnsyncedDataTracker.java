@@ -20,30 +20,32 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What each node holds and may lose with the power, where nodes have {@code sync=interval(T)} (P1);
- * nothing where they have {@code sync=always}.
+ * Tracks which versions each node has stored but could still lose in a power loss. This applies
+ * only with {@code sync=interval(T)} (P1); with {@code sync=always} there are none.
  *
- * <p>What a node has taken must be durable (I12) as soon as the node has run for T since, and the
- * worker of its logs has done all that it had to do by then: a log syncs when its timer fires,
- * which was in between. A start syncs all that it finds.
+ * <p>A stored version must be durable (I12) once the node has run for another T, and the worker of
+ * its logs has finished all jobs that it had by then. The log's timer has fired within that time,
+ * and has started a sync. A starting node syncs everything that it finds.
  *
- * <p>A write counts as lost on a node whose power failed before, if the node had the write when it
- * was acknowledged. What a node takes later, from a hint or a repair, replaces a copy that may have
- * been synced long ago, so its loss excuses nothing.
+ * <p>If the power fails before that, the write counts as lost on this node, provided that the node
+ * had the write when it was acknowledged. A version that the node gets later, from a hint or a
+ * repair, replaces a copy that may have been synced long ago. Its loss therefore does not excuse a
+ * lost write.
  */
 final class UnsyncedDataTracker {
 
     private static final int STORE = -1;
 
-    /** Within which a node syncs again after its disk was full. */
+    /** The time within which a node syncs again after its disk was full. */
     private static final long AGAIN_MILLIS = 2_000;
 
     /** A place for a cell: the store of a node, or its hints for a target. */
     private record Place(int node, int target, Key key) {}
 
     /**
-     * What is in a place: what is synced, and what was taken since, at which times; and what a
-     * power loss seems to have left of that, until the next start.
+     * The versions in a place. {@code synced} must be durable. {@code taken} has the versions that
+     * were stored since, with their times. {@code left} is the newest of these that seems to have
+     * survived a power loss; it is kept until the next start.
      */
     private static final class Contents {
         private Version synced;
@@ -51,7 +53,7 @@ final class UnsyncedDataTracker {
         private TreeMap<Version, Long> taken = new TreeMap<>();
     }
 
-    /** A power loss of a node, as a key met it. */
+    /** A node's synced and unsynced versions of one key at the moment of a power loss. */
     private record Loss(int node, Key key, Version synced, List<TreeMap<Version, Long>> taken) {
 
         boolean took(Version version, long byNanos) {
@@ -85,12 +87,15 @@ final class UnsyncedDataTracker {
         return intervalMillis > 0;
     }
 
-    /** When a node lost its power last, and with it perhaps what it had acknowledged. */
+    /** Returns the time of the last power loss of any node, or -1 if there was none. */
     long lastLossNanos() {
         return lastLossNanos;
     }
 
-    /** On how many nodes a version was lost that so many nodes were known to hold at that time. */
+    /**
+     * Returns the number of nodes that had this version at {@code knownNanos}, and then lost power
+     * before they had to sync it.
+     */
     int lostCopies(Key key, Version version, long knownNanos) {
         return losses.isEmpty()
                 ? 0
@@ -108,7 +113,10 @@ final class UnsyncedDataTracker {
         return synced(new Place(node.index, STORE, key));
     }
 
-    /** The same of its hints for a target. */
+    /**
+     * Returns the highest version that a node's hint for a target must have after a power loss, or
+     * null.
+     */
     Version synced(SimNode node, int target, Key key) {
         return synced(new Place(node.index, target, key));
     }
@@ -149,7 +157,9 @@ final class UnsyncedDataTracker {
         places.remove(new Place(node.index, STORE, key));
     }
 
-    /** What the node held is none of its promises any more. */
+    /**
+     * Forgets the versions of a node whose data is gone, so that they no longer have to be synced.
+     */
     void destroyed(SimNode node) {
         places.keySet().removeIf(place -> place.node == node.index);
         losses.removeIf(loss -> loss.node == node.index);
@@ -191,8 +201,8 @@ final class UnsyncedDataTracker {
     }
 
     /**
-     * Checks later whether a version is synced. A disk that says only at the sync that it is full
-     * has until there is room.
+     * Checks later whether a version is synced. If the disk reports only at the sync that it is
+     * full, the check is postponed until there is space again.
      */
     private void awaitSync(
             SimNode node, Place place, Contents contents, Version version, boolean wasFull) {
@@ -222,14 +232,20 @@ final class UnsyncedDataTracker {
         }
     }
 
-    /** The leader has the confirmation of all owners, itself among them. */
+    /**
+     * Checks a request to remove tombstones. Its sender is one of the owners that have confirmed
+     * them, so it must have synced them too.
+     */
     void asked(SimNode from, Request request) {
         if (request instanceof Request.ReapTombstones(List<Request.KeyVersion> tombstones)) {
             tombstones.forEach(tombstone -> reliedUpon(from, tombstone));
         }
     }
 
-    /** Whoever hands over a copy drops its own, and whoever has a delete confirmed drops that. */
+    /**
+     * Checks that a node has synced a version when it acknowledges a hint or a repair, or confirms
+     * a tombstone. The asking node may drop its own copy because of this reply.
+     */
     void answered(SimNode node, Request request, Reply reply) {
         if (request instanceof Request.Write write
                 && (write.cause() == Cause.HINT || write.cause() == Cause.ANTI_ENTROPY)) {
@@ -254,7 +270,8 @@ final class UnsyncedDataTracker {
     }
 
     /**
-     * Another node drops what this store holds, or lets it be dropped: it had to be synced first.
+     * Checks that a version is synced, because another node relies on this store when it drops its
+     * own copy or orders a removal.
      */
     private void reliedUpon(SimNode node, Key key, Version version) {
         Place place = new Place(node.index, STORE, key);
@@ -283,7 +300,10 @@ final class UnsyncedDataTracker {
                         .anyMatch(v -> durability.isDurable(node, v, place.target != STORE));
     }
 
-    /** A node has started: what it found is synced, as soon as its disk allows. */
+    /**
+     * Called when a node has started. Checks that it syncs the versions that it has found, as soon
+     * as its disk allows.
+     */
     void opened(SimNode node, Node running) {
         if (!possible()) {
             return;
@@ -314,7 +334,7 @@ final class UnsyncedDataTracker {
                                                         == place.target));
     }
 
-    /** A node has nothing left but what it had synced. */
+    /** Records a power loss, and which unsynced versions have survived it. */
     void powerLost(SimNode node) {
         withoutPower.set(node.index);
         lastLossNanos = cluster.loop.nowNanos();

@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * I8: the same version of a key always has the same contents, in all stores and on the wire. So
- * this tells what was ever in the world under each version.
+ * I8: the same version of a key always has the same contents, in all stores and on the wire. Other checkers therefore use this class to look up the contents of a version.
  *
  * <p>The only exception is the tombstone that clears a proposal, which has the proposal's version.
  */
@@ -64,7 +63,7 @@ final class VersionContentChecker {
                 .toList();
     }
 
-    /** What was ever seen under this version. */
+    /** Returns the cell that a message or an answer has shown for this version, or null. */
     Cell cell(Key key, Version version) {
         return cells.get(key).get(version);
     }
@@ -79,7 +78,7 @@ final class VersionContentChecker {
         return contents.get(key).get(version).deadSinceMillis;
     }
 
-    /** A store holds this. */
+    /** Records and checks an entry that a store holds. */
     void held(SimNode node, Node running, IndexEntry meta) {
         Key key = meta.key();
         Version version = meta.version();
@@ -105,7 +104,7 @@ final class VersionContentChecker {
         return HiddenKey.roleOf(key) == HiddenKey.PROPOSAL;
     }
 
-    /** A message or an answer has told of this. */
+    /** Records and checks a cell that has appeared in a message or in an answer to a client. */
     void saw(Key key, Cell cell) {
         Cell first = cells.get(key).putIfAbsent(cell.version(), cell);
         InvariantViolation.check(
@@ -116,7 +115,10 @@ final class VersionContentChecker {
                 () -> "two cells of " + key + " have the version " + cell.version());
     }
 
-    /** This version is being removed. If all owners were full, only hints have held it. */
+    /**
+     * Records the contents of a version that is being removed. They may not be recorded yet: if all
+     * owners were full, only hints have held this version.
+     */
     void removed(Key key, Version version) {
         Cell cell = cells.containsKey(key) ? cell(key, version) : null;
         if (cell != null) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * P17: what clients that wait are told, and what this costs. The numbers are those of the manual
+ * P17: checks the answers to long polling, and the number of reads that it causes. The numbers are those of the manual
  * and of the Javadoc of {@code ReadBudget}.
  *
  * <ul>
@@ -44,10 +44,10 @@ public final class WaitingChecker {
 
     private static final int READS_PER_SECOND = 400;
 
-    /** A subject that costs more reads than this is large. */
+    /** A watched key or list counts as large if reading it costs more than this many reads. */
     private static final int MAX_SMALL_COST = 10;
 
-    /** What the timer gets at least, for small subjects and for large ones. */
+    /** The minimum budget for the periodic reads of small, and of large, watched keys and lists. */
     private static final int SMALL_READS_PER_SECOND = 200;
 
     private static final int LARGE_READS_PER_SECOND = 100;
@@ -63,7 +63,10 @@ public final class WaitingChecker {
 
     private static final long BUDGET_WINDOW_MILLIS = 2_000;
 
-    /** What a node may have saved, and four reads that it may have begun on credit. */
+    /**
+     * The reads by which a node may exceed its rate: the budget that it may have saved up, and four
+     * expensive reads that it may have begun before paying for them.
+     */
     private static final int BURST_READS = 160 + 4 * 120;
 
     private final SimCluster cluster;
@@ -170,7 +173,7 @@ public final class WaitingChecker {
         private final PlanStep.Followable read;
         private final SimNode node;
 
-        /** The keys for which the last answer speaks, and the versions of those with a value. */
+        /** The keys that the last answer covers, and the versions of those that had a value. */
         private List<Key> covered = List.of();
 
         private Map<Key, Version> shown;
@@ -245,7 +248,10 @@ public final class WaitingChecker {
             next = nextKey;
         }
 
-        /** A node that was stopped or paused promises nothing for the waits of that time. */
+        /**
+         * Whether the client is waiting at a node that has not been stopped or paused since the
+         * request. Otherwise, P17 promises nothing for this wait.
+         */
         boolean isHeld() {
             return waiting && node.interruptedNanos() < askedNanos;
         }
@@ -293,14 +299,17 @@ public final class WaitingChecker {
                     read instanceof PlanStep.Listing
                             ? cluster.spec.nodes() - cluster.spec.spares() <= cluster.spec.n()
                             : cluster.owners(node.ring(), key).contains(node);
-            // A node that has just ceased to be an owner still has the timer of one.
+            // Owners repeat their reads less often. A node that has just ceased to be an owner still uses that longer interval.
             boolean rarely = owner || cluster.rings() > 1;
             return (rarely ? AT_AN_OWNER_MILLIS : ELSEWHERE_MILLIS)
                     + turnMillis(disturbed)
                     + readMillis(disturbed);
         }
 
-        /** Returns the time for one read of each subject with which this one takes turns. */
+        /**
+         * Returns the time that the node's budget needs for one read of each watched key or list
+         * that shares the budget with this client.
+         */
         private long turnMillis(boolean disturbed) {
             boolean large = cost(disturbed) > MAX_SMALL_COST;
             long reads =

@@ -156,7 +156,7 @@ final class ClockMutants {
         }
     }
 
-    /** A factory of nodes that lets other batches in. */
+    /** Builds nodes whose decision to accept a batch of requests is replaced by {@code judge}. */
     private record Admitting(SimNodeFactory base, Judge judge) implements SimNodeFactory {
 
         interface Judge {

@@ -68,7 +68,10 @@ final class DeadlineMutants {
         }
     }
 
-    /** Each write keeps its deadline, but the client gives it up before this has passed. */
+    /**
+     * Reports a time that is two seconds ahead. Each write keeps its deadline, but the client gives
+     * the write up before that deadline has passed.
+     */
     private static final class ReportingTheFuture extends ForwardingCoordinator {
 
         ReportingTheFuture(QuorumCoordinator real, Parts parts) {

@@ -18,7 +18,7 @@ class ForwardingCoordinator extends QuorumCoordinator {
     final QuorumCoordinator real;
     final Parts parts;
 
-    /** What it needs to send by itself. */
+    /** The parts of a node that a mutant needs to send its own requests. */
     record Parts(
             NodeOptions options,
             NodeEnvironment environment,

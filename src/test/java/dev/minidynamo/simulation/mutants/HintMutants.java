@@ -151,7 +151,10 @@ final class HintMutants {
                                                         SimCluster.ring(options.cluster())))))));
     }
 
-    /** A node that passes on what it holds for others, though it may have been deleted. */
+    /**
+     * A node that does not check its hints when it catches up, and so delivers hints whose values
+     * may have been deleted.
+     */
     private static final class CheckingNoHints extends SimNodeFactory.Production {
 
         CheckingNoHints(NodeOptions options, NodeEnvironment environment) {
@@ -169,7 +172,7 @@ final class HintMutants {
         }
     }
 
-    /** A disk on which only the nodes of the ring have hints. */
+    /** A disk that hides the hints for nodes that are not on the ring. */
     private static final class WithoutStrangers extends ForwardingDisk {
 
         private final Ring ring;

@@ -253,7 +253,10 @@ final class ListMutants {
             super(real, parts);
         }
 
-        /** In a plan, only the reads of a list repair nothing. */
+        /**
+         * Lets the reads of a list wait for only one answer. In a plan, they are the only reads
+         * without read repair.
+         */
         @Override
         public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
             real.get(key, options.repairs() ? options : oneAnswer(options), done);

@@ -26,12 +26,15 @@ public final class MutantCatalog {
      * A bug.
      *
      * @param name what the code would do wrong, in one sentence
-     * @param mayShowIn whether it may do anything wrong in a plan
+     * @param mayShowIn whether the bug can have any effect in a given plan
      */
     public record Mutant(
             String name, SimNodeFactory nodeFactory, Predicate<SimulationPlan> mayShowIn) {
 
-        /** A bug that some faults bring out, or that needs none of them. */
+        /**
+         * Creates a bug that shows only in plans with one of these faults or, if none is given, in
+         * any plan.
+         */
         Mutant(String name, SimNodeFactory nodeFactory, FaultKind... where) {
             this(
                     name,

@@ -50,7 +50,10 @@ final class MutantSeams {
                 new SimNodeFactory.Production(change.apply(options), environment);
     }
 
-    /** The same options but for these parts'. */
+    /**
+     * Returns the options {@code o} with other options for the store, anti-entropy and the
+     * coordinator.
+     */
     static NodeOptions with(
             NodeOptions o,
             StoreOptions store,
@@ -60,7 +63,7 @@ final class MutantSeams {
                 o.self(), o.cluster(), store, o.hints(), antiEntropy, coordinator, o.membership());
     }
 
-    /** What becomes of a request on its way to another node. */
+    /** Intercepts each request on its way to another node. */
     interface Sending {
         void send(
                 Transport real,
@@ -82,7 +85,10 @@ final class MutantSeams {
         Reply rewrite(Request request, Reply reply);
     }
 
-    /** A reply that does not tell how far the asker's data reached. */
+    /**
+     * Removes the watermark from a heartbeat's reply, so that the asking node does not learn how
+     * many records it once had.
+     */
     static Reply withoutMark(Request request, Reply reply) {
         return reply instanceof Reply.Pong pong
                 ? new Reply.Pong(
@@ -200,7 +206,7 @@ final class MutantSeams {
         }
     }
 
-    /** What becomes of the shipped coordinator. */
+    /** Wraps or replaces the real coordinator. */
     interface Coordinating {
         QuorumCoordinator wrap(QuorumCoordinator real, ForwardingCoordinator.Parts parts);
     }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A simulator is worth what it finds: each planted bug is caught within 500 seeds. */
+/** Tests the simulator itself: it must catch each planted bug within 500 seeds. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class MutantTest {
@@ -48,9 +48,9 @@ class MutantTest {
     }
 
     /**
-     * What catches a mutant first.
+     * The seed that catches a mutant, and the violation that it shows.
      *
-     * @param seed the first that catches it, {@link Long#MAX_VALUE} if none does
+     * @param seed {@link Long#MAX_VALUE} if no seed catches the mutant
      */
     record Catch(long seed, InvariantViolation violation) {}
 
@@ -67,7 +67,10 @@ class MutantTest {
         return found;
     }
 
-    /** A file with a seed and the name of a mutant in each line. */
+    /**
+     * Reads {@code sim/mutants.txt}, each line of which has a seed and the name of the mutant that
+     * it catches.
+     */
     private static Map<String, Long> lastCaughtBy() {
         try (InputStream in = MutantTest.class.getResourceAsStream("/sim/mutants.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)

@@ -231,7 +231,10 @@ final class RepairMutants {
         }
     }
 
-    /** Nor do its peers tell it that it once had more. */
+    /**
+     * A node that always considers itself caught up. It also ignores the heartbeats by which peers
+     * tell it that it once had more data.
+     */
     private static final class AlwaysSynchronised extends SimNodeFactory.Production {
 
         AlwaysSynchronised(NodeOptions options, NodeEnvironment environment) {
@@ -264,7 +267,10 @@ final class RepairMutants {
         }
     }
 
-    /** Takes the differences in one half of a partition's leaves for those in the other. */
+    /**
+     * Confuses the two halves of a partition's leaves, and so looks for differences in the wrong
+     * half.
+     */
     private static final class WrongHalf implements SimNodeFactory {
 
         private static final int LEAF_LEVEL = 3;

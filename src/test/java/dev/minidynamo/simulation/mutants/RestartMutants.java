@@ -75,7 +75,10 @@ final class RestartMutants {
                         RestartMutants::startsCutOff));
     }
 
-    /** A former owner marks its leaves with entries without a hash. Only these are left. */
+    /**
+     * Removes the real entries from a former owner's reply about leaves of the Merkle tree. Only
+     * the entries without a hash remain, by which a former owner marks its leaves.
+     */
     private static Reply withoutFormerCopies(Reply reply) {
         if (reply instanceof Reply.LeafEntries(var entries)) {
             var marks = entries.stream().filter(entry -> entry.hash() == 0).toList();

@@ -162,7 +162,7 @@ final class WriteMutants {
                 && options.quorum() + cluster.r() > cluster.n();
     }
 
-    /** The same outcome, said to be that of a strict write or of another one. */
+    /** Returns the same outcome, but with its flag for strict writes set to {@code strict}. */
     static WriteOutcome called(boolean strict, WriteOutcome outcome) {
         ReplicaAnswersReport rounds =
                 new ReplicaAnswersReport(
@@ -183,10 +183,13 @@ final class WriteMutants {
         };
     }
 
-    /** Stores a value again, above what superseded it: others may have seen it, and then that. */
+    /**
+     * If a newer value has superseded a strict put, stores the put's value again with a higher
+     * version. Readers may then see this value, the newer one, and this value again.
+     */
     private static final class StampingAgain extends ForwardingCoordinator {
 
-        /** Within what {@code I11} leaves to a request. */
+        /** Short enough that the request still ends within the time that I11 allows. */
         private static final long AGAIN_MILLIS = 500;
 
         StampingAgain(QuorumCoordinator real, Parts parts) {

@@ -393,7 +393,7 @@ public final class Story {
         return events;
     }
 
-    /** Returns the simulator, for what this class has no method for. */
+    /** Returns the simulator, for anything that this class has no method for. */
     public SimCluster cluster() {
         return cluster;
     }

@@ -14,7 +14,7 @@ public final class StoryEnding implements AfterEachCallback {
 
     private static final ThreadLocal<List<Story>> OPEN = ThreadLocal.withInitial(ArrayList::new);
 
-    /** Travels with a failure into its report. */
+    /** Carries the state of the nodes into the report of a failure. */
     private static final class NodeStates extends Throwable {
         NodeStates(String text) {
             super(text, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);

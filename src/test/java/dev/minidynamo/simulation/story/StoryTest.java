@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The invariants notice in a story what goes wrong, without any assertion of that story. */
+/** The invariants detect a bug in a story even if the story asserts nothing itself. */
 @Execution(ExecutionMode.CONCURRENT)
 class StoryTest {
 

@@ -109,8 +109,9 @@ public final class SeedRunner {
     }
 
     /**
-     * Waits for it as long as seeds end: code that loops for ever fails, and its seed is named. It
-     * is the time of the processors that counts, so that a machine with other work fails nothing.
+     * Waits for a worker as long as simulations keep ending. If none ends for too long, fails and
+     * names the running seeds, which probably loop for ever. The limit is in processor time, so
+     * that other work on the machine causes no failure.
      */
     private void await(Future<?> worker) throws InterruptedException, ExecutionException {
         int before = -1;
@@ -167,7 +168,10 @@ public final class SeedRunner {
         }
     }
 
-    /** What to tell about a failure: the promise, the command that replays it, the small plan. */
+    /**
+     * Returns the report of a failure: the broken promise, the command that replays it, and the
+     * shrunk plan.
+     */
     private String report(Simulation.Verdict verdict) {
         SimulationPlan small =
                 PlanShrinker.shrink(

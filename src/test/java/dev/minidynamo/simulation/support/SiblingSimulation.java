@@ -38,7 +38,10 @@ public final class SiblingSimulation implements SimClusterListener {
     /** The size of the largest cart that the plans can produce. */
     private static final long CART_BYTES = 64 << 10;
 
-    /** Every so many seeds go on until deletes are forgotten, which takes most of the time. */
+    /**
+     * One in this many seeds runs until the tombstones are removed, which takes most of the time of
+     * a run.
+     */
     private static final int FORGETTING = 5;
 
     /** How a run ended; {@code violation} is null if all was well. */
@@ -176,7 +179,9 @@ public final class SiblingSimulation implements SimClusterListener {
         }
     }
 
-    /** What still keeps the owners from holding the same; empty if nothing does. */
+    /**
+     * Describes why the owners do not hold the same siblings yet; returns an empty text if they do.
+     */
     private String pending() {
         if (!cluster.hasDesiredRing()) {
             return "the ring is not yet as wished";
@@ -240,7 +245,10 @@ public final class SiblingSimulation implements SimClusterListener {
         }
     }
 
-    /** Deletes are forgotten, and so is who wrote what is left. */
+    /**
+     * P7: checks that the tombstones are removed in time, and that the version vectors of the
+     * remaining values are pruned.
+     */
     private void forgets() {
         long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         for (Key key : keys()) {

@@ -246,7 +246,10 @@ public final class Simulation {
         return pending.contains("hints") ? "I4" : pending.contains("own it") ? "I10" : "I3";
     }
 
-    /** What the network held back arrives now, long after it was sent. */
+    /**
+     * Runs until the messages that the network has held back have arrived, and lets the cluster
+     * converge again.
+     */
     private void outlastHeldMessages() {
         if (PlanQueries.has(plan, FaultKind.HOLD)) {
             runFor(SimNodeOptions.GRACE_MILLIS + 12_000);
@@ -261,7 +264,10 @@ public final class Simulation {
         awaitNone("P18", removalMillis(), () -> finalCheck.unreaped(Key::isHidden, dead));
     }
 
-    /** P7: nothing keeps a tombstone any more once its grace is over, nor an expired cell. */
+    /**
+     * P7: checks that all tombstones and expired values are removed once their grace period is
+     * over.
+     */
     private void awaitTombstoneRemoval() {
         long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
         awaitNone("P7", removalMillis(), () -> finalCheck.unreaped(_ -> true, dead));

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What happened, as a hash over all of it and, when asked for, as the last lines of text. */
+/** Computes a hash over all events of a run and, on request, keeps the last events as text. */
 final class TraceHash implements SimTraceListener {
 
     private static final int KEPT_LINES = Integer.getInteger("dynamo.lines", 4000);

@@ -83,7 +83,10 @@ public class ClientObservationsTest {
                                         + " requests behave as if there were one copy."));
     }
 
-    /** The tests hold the nodes to it, so a page that says otherwise is wrong. */
+    /**
+     * Other tests show that the nodes keep this promise, so a page that reports a violation is
+     * wrong.
+     */
     @Test
     @Tag("slow")
     void noRunBreaksThePromiseOfStrictRequests() {

@@ -95,12 +95,12 @@ public final class PlanQueries {
         return forked > 0 && (plan.spec().spares() > 0 || 2 * forked >= plan.spec().nodes());
     }
 
-    /** Whether P3 has the request served. */
+    /** Whether promise P3 requires this request to succeed. */
     public static boolean mustBeServed(PlanStep.Request request) {
         return request.id() >= PlanStep.Request.SERVED;
     }
 
-    /** Whether healthy nodes are asked for what P3 has them do. */
+    /** Whether the plan has requests that promise P3 requires to succeed. */
     public static boolean asksTheHealthy(SimulationPlan plan) {
         return requests(plan).anyMatch(PlanQueries::mustBeServed);
     }
@@ -138,7 +138,7 @@ public final class PlanQueries {
                 .reduce(plan.spec().nodes() - plan.spec().spares(), Math::min);
     }
 
-    /** What each nodes.json says of the copies. */
+    /** Returns the replication settings of each {@code nodes.json} in the plan. */
     private static Stream<PlanStep.Copies> copies(SimulationPlan plan) {
         Stream<PlanStep.Copies> later =
                 plan.steps().stream()
@@ -148,7 +148,7 @@ public final class PlanQueries {
         return Stream.concat(Stream.of(plan.spec().copies()), later);
     }
 
-    /** Whether nodes.json says something else of the copies at one time. */
+    /** Whether a later {@code nodes.json} in the plan has its own replication settings. */
     public static boolean changesCopies(SimulationPlan plan) {
         return copies(plan).count() > 1;
     }
@@ -158,7 +158,7 @@ public final class PlanQueries {
         return plan.spec().sizes() == SimClusterSpec.Sizes.TIGHT ? 3 : 1;
     }
 
-    /** The highest N that it has. */
+    /** Returns the highest N of any {@code nodes.json} in the plan. */
     public static int highestN(SimulationPlan plan) {
         return copies(plan).mapToInt(PlanStep.Copies::n).max().orElseThrow();
     }

@@ -74,7 +74,7 @@ public final class SimNodeTools {
         }
     }
 
-    /** Gives it a long job, as a snapshot or a compaction is. */
+    /** Gives a node's background worker a long job, like a snapshot or a compaction. */
     public static void occupyBackground(SimNode node, long millis) {
         SimWorker worker = node.background;
         long nanos = millis * 1_000_000;
@@ -82,7 +82,9 @@ public final class SimNodeTools {
                 worker.loop.at(worker.loop.nowNanos() + nanos, worker.process, worker::startNext));
     }
 
-    /** The machine sleeps for a while: a pause that its monotonic clock knows nothing of. */
+    /**
+     * Lets the machine sleep: the process pauses, and its monotonic clock does not count that time.
+     */
     public static void sleep(SimNode node, long millis) {
         node.cluster.after(millis, () -> node.clock.stoodStill(millis));
         node.pause(millis);

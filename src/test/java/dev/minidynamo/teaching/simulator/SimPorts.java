@@ -6,7 +6,9 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** The simulated world of a part of a node that sends nothing by itself. */
+/**
+ * Simulated ports, such as the clock, for testing a part of a node that sends no messages itself.
+ */
 public final class SimPorts {
 
     private SimPorts() {}

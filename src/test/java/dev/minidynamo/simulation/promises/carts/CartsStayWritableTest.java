@@ -42,9 +42,9 @@ class CartsStayWritableTest {
     private static final int PERIOD_MILLIS = 50;
 
     /**
-     * One client reads and replaces a cart that never rests. Between two of its writes, the
-     * coordinator assigns versions for so many other carts that it forgets this one. So each write
-     * begins a chain.
+     * One client keeps reading and replacing a cart. Between two of its writes, the coordinator
+     * assigns versions for so many other carts that it forgets this one. So each write begins a new
+     * chain of dots, which adds an entry to the version vector.
      */
     @Test
     @Tag("slow")
@@ -75,7 +75,7 @@ class CartsStayWritableTest {
             longestVector = Math.max(longestVector, held.seen().size());
         }
 
-        // The vector has the writes of one grace, and of the seconds until the next pruning.
+        // The vector has an entry for each write of one grace period, and of the seconds until the next pruning.
         assertThat(longestVector).isBetween(200, (int) (GRACE + 4_000) / PERIOD_MILLIS);
     }
 

@@ -98,7 +98,10 @@ class OnlyReadValuesAreReplacedTest {
         assertThat(read(N3)).containsExactly("tea");
     }
 
-    /** The context that a write is answered with for which too few replicas can be reached. */
+    /**
+     * Sends a write that reaches too few replicas, and returns the context that the answer gives
+     * for repeating it.
+     */
     private Siblings fails(int at, String text, Siblings context) {
         WriteOutcome outcome = story.tryPut(at, cart, text, w(2).withContext(context));
         assertThat(outcome).isIndeterminate();

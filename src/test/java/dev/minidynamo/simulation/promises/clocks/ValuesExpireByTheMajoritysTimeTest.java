@@ -83,7 +83,7 @@ class ValuesExpireByTheMajoritysTimeTest {
         assertThat(List.of(count(N1), count(N2), count(N3))).containsOnly(0L);
     }
 
-    /** The node counts before it has heard the others' clocks. */
+    /** The node counts its live values before it has heard the clocks of the others. */
     @Test
     void valuesCountAgainOnceAClockIsKnownToBeAhead() {
         Key key = key(0);

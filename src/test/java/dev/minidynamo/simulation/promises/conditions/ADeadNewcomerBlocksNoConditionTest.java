@@ -18,7 +18,10 @@ import dev.minidynamo.simulation.story.Story;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** n4 has told the leader its version when it agreed to join, and dies as the ring changes. */
+/**
+ * n4 has told the leader which release it runs when it agreed to join, and dies as the ring
+ * changes.
+ */
 @DisplayName("P18: a newcomer that dies during its join blocks no conditional write")
 class ADeadNewcomerBlocksNoConditionTest {
 

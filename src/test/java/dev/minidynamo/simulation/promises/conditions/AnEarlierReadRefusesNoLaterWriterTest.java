@@ -17,7 +17,8 @@ import dev.minidynamo.store.model.Version;
 import org.junit.jupiter.api.Test;
 
 /**
- * Unlike in {@link WritersTakeTurnsTest}, the condition of the first writer is true in its read.
+ * Unlike in {@link WritersTakeTurnsTest}, the first writer's condition is still true when that
+ * writer reads the key.
  */
 class AnEarlierReadRefusesNoLaterWriterTest {
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All nodes are healthy, and a client keeps writing through the keeper. */
+/**
+ * All nodes are healthy, and a client keeps writing through the keeper, which is the key's first
+ * owner and hands out the turns.
+ */
 @DisplayName("P18: a distant node gets its turn, and a client that retries promptly succeeds")
 class DistantWritersDoNotStarveTest {
 

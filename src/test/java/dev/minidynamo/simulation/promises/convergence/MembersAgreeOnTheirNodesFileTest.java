@@ -46,7 +46,10 @@ class MembersAgreeOnTheirNodesFileTest {
     private static final int KEYS = 400;
     private final Story story = Story.ofNodes(3).spares(1).start();
 
-    /** Old nodes go on with new ones; every key stays where a strict read finds it. */
+    /**
+     * Writes keys, restarts all nodes with these members, and returns the highest number of keys
+     * that strict reads report as missing in one round of reads.
+     */
     private static int mostMissing(Story story, int... members) {
         for (int key = 0; key < KEYS; key++) {
             story.put(key % 3, key(key), w(3, STRICT));

@@ -51,7 +51,7 @@ class EarlyRemovalConditionsTest {
     private static final Key KEY = key(0);
     private static final long MIN_TOMBSTONE_AGE = GRACE;
 
-    /** Every holder has had its turn by then. */
+    /** By this time, every node that holds the tombstone has had its turn to remove it. */
     private static final long ALL_TURNS = MIN_TOMBSTONE_AGE + seconds(16);
 
     private Story story;

@@ -80,7 +80,7 @@ class AYoungClusterOutlivesAForkTest {
                         .filter(key -> real.tryPut(N4, key, w(2)) instanceof WriteOutcome.Written)
                         .toList();
         real.waitFor(seconds(5));
-        empty(real, N1, N4); // One more than the advice names.
+        empty(real, N1, N4); // The operator empties one folder more than the advice names.
         assertThat(acknowledged).isNotEmpty();
         assertThat(missing(real, N2, acknowledged).size()).as("lost writes").isZero();
     }

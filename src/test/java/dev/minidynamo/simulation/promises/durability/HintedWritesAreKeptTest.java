@@ -41,7 +41,7 @@ class HintedWritesAreKeptTest {
         dead.forEach(story::kill);
         story.waitFor(seconds(5));
         story.put(left.getFirst(), key, w(2));
-        story.waitFor(HINT_LIFE + seconds(1)); // No age ends what may be a last copy.
+        story.waitFor(HINT_LIFE + seconds(1)); // A hint that may be the last copy does not expire.
         NodeId[] removed = dead.stream().map(StoryTerms::id).toArray(NodeId[]::new);
         story.changeRing(left.getFirst(), ring -> ring.without(removed));
         story.waitFor(seconds(15));

@@ -84,7 +84,10 @@ class NewcomersDoNotSideWithAForkTest {
         assertThat(real.node(N2).catchUp().folderProblem()).doesNotContain("n4");
     }
 
-    /** Here the node has joined long before the slip, but after the backup. */
+    /**
+     * The new node has joined after the backup was taken, but long before the operator restores the
+     * forked folder by mistake.
+     */
     @Test
     void aForkFromBeforeAJoinBringsNoDeletedValueBack() {
         FolderCopy folder = forkedFolder();

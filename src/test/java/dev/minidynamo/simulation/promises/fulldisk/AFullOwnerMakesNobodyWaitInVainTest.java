@@ -79,7 +79,7 @@ class AFullOwnerMakesNobodyWaitInVainTest {
         assertThat(story.get(N2, MILK, r(1)).values()).hasSize(1);
     }
 
-    /** P9 lets only a read wait that needs the answer of the full owner. */
+    /** P9 allows a read to wait only if it needs the answer of the full owner. */
     @Test
     void twoOwnersWithRoomDecideThatAKeyIsMissing() {
         Story story = Story.ofNodes(5).start();

@@ -78,7 +78,10 @@ class UpgradeOfFullNodesTest {
         assertThat(SpaceSteps.fill(story, "next/", 300, bytes(200))).isEqualTo(300);
     }
 
-    /** A lower limit stands for the five bytes that each key takes more. */
+    /**
+     * The test lowers the memory limit to imitate that each key takes five more bytes after the
+     * upgrade.
+     */
     @Test
     void aMemoryThatWasFullTakesOverwritesAndDeletesAndHasRoomAgain() {
         memory = 40_000;

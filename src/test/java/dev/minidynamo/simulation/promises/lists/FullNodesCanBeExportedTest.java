@@ -57,7 +57,10 @@ class FullNodesCanBeExportedTest {
         return keys(0, count);
     }
 
-    /** No repetition would hear them, so they are named like members that are down. */
+    /**
+     * These nodes would not answer a repeated request either, so the export names them as unheard,
+     * like members that are down.
+     */
     @Test
     void twoFullNodesThatHaveLostTheirDisksAreNamed() {
         List<Key> written = fillNearly();

@@ -218,7 +218,8 @@ class FaultsDuringAJoinHideNoWriteTest {
     void aFullDiskGivesUpItsReserveForTheNewRing(int full) {
         story.put(N1, key, "v", w(2));
         SimDisk disk = story.disk(full);
-        disk.put("kv/reserve", new byte[256 << 10]); // that of simulations is smaller than a ring
+        // The usual reserve of a simulated node is too small to hold a ring.
+        disk.put("kv/reserve", new byte[256 << 10]);
         disk.setCapacityBytes(disk.usedBytes());
         story.startNewcomer(N4);
         story.waitFor(seconds(2));

@@ -22,15 +22,19 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Strict requests while some nodes still run the released version, which speaks the same messages
- * but stamps a strict write by its own clock, and again if something newer was there.
+ * Tests strict requests while some nodes still run the older release. That release uses the same
+ * messages, but takes the version of a strict write from its own clock, and writes again with a new
+ * version if a replica had a newer one.
  */
 class OlderNodesKeepStrictReadsFreshTest {
 
     private static final int QUORUM = 2;
     private static final Key KEY = key(0);
 
-    /** Where no node is a fallback, one of its rounds is what a sloppy write is today. */
+    /**
+     * Imitates a strict put of the older release. Without fallbacks, each of its rounds is the same
+     * as a sloppy write.
+     */
     private static WriteOutcome releasedPut(Story story, int at) {
         WriteOutcome first = story.tryPut(at, KEY, w(QUORUM));
         boolean superseded =

@@ -38,7 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** P17. Large values and dear lists neither fail each other nor delay small reads. */
+/** P17. Large values and expensive lists neither fail each other nor delay small reads. */
 @Execution(ExecutionMode.CONCURRENT)
 class LargeWaitsHarmNobodyTest {
 

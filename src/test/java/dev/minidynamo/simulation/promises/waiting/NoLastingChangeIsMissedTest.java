@@ -237,7 +237,10 @@ class NoLastingChangeIsMissedTest {
         assertThat(story.waitForAnswer(read, ELSEWHERE)).hasValues("new");
     }
 
-    /** The first client's read has the old answers when the second one comes with the new tag. */
+    /**
+     * The read for the first client has already collected the old value when the second client
+     * arrives with the new tag.
+     */
     @Test
     void aClientGetsNoReadThatBeganBeforeItCame() {
         start(Story.ofNodes(3));

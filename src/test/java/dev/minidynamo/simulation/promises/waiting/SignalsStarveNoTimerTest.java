@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.stream.IntStream;
 
 /**
- * P17. Some clients wait for full pages, behind which keys are added all the time. The reads after
+ * P17. Some clients wait for full pages, and keys that sort after these pages are added all the time. The reads after
  * these signals must leave the timer its turn, because only the timer finds an expiry.
  */
 @Tag("slow")
