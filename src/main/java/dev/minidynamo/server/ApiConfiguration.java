@@ -73,7 +73,10 @@ class ApiConfiguration implements WebMvcConfigurer {
         return new EventLoopCaller(loop, options.timeouts().bodyMillis());
     }
 
-    /** Spring's resolver asks for the parsed content type, which fails for an unknown charset. */
+    /**
+     * Recognises a multipart request by the text of its header. Spring's own resolver asks for the
+     * parsed content type, which fails for an unknown charset.
+     */
     @Bean
     MultipartResolver multipartResolver(MultipartProperties multipart) {
         StandardServletMultipartResolver resolver =

@@ -58,7 +58,7 @@ public final class JoinTask {
      */
     private void retry(String reason) {
         String withoutNumbers =
-                reason.replaceAll(" \\d+ ", " "); // ignores numbers, such as of remaining keys
+                reason.replaceAll(" \\d+ ", " "); // ignores counts, as of the remaining keys
         if (withoutNumbers.equals(lastReason) && !withoutNumbers.equals(lastLoggedReason)) {
             LOG.info("{} is waiting to join the cluster: {}.", self.id(), reason);
             lastLoggedReason = withoutNumbers;

@@ -4,7 +4,10 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.NodeEnvironment;
 
-/** An optional bean that changes how the node is assembled, for example to take notes. */
+/**
+ * An optional bean that creates the {@link NodeAssembly}, so that it can change how the node is
+ * assembled.
+ */
 @FunctionalInterface
 public interface NodeAssemblyCustomizer {
 

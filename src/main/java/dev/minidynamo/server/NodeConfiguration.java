@@ -70,7 +70,10 @@ public class NodeConfiguration {
      */
     private static final long BASE_HEAP_BYTES = 32 << 20;
 
-    /** Room for some minutes of writes, during which dead entries are removed. */
+    /**
+     * The disk space that a node keeps free. It is enough for some minutes of writes, during which
+     * tombstones and expired values are removed.
+     */
     private static final long MIN_FREE_DISK_BYTES = 256 << 20;
 
     private final Settings settings;
@@ -199,11 +202,13 @@ public class NodeConfiguration {
 
     private NodeOptions options() {
         long heapBytes = Runtime.getRuntime().maxMemory();
-        // The writes that wait for the disk, and the unfinished requests, get an eighth each.
+        // The writes that wait for the disk may use an eighth of the heap. The unfinished requests
+        // may use another eighth.
         long queuedBytes = Math.min(MAX_QUEUED_BYTES, heapBytes / 8);
-        // Even a heap that is hardly above the base has a sixteenth for some keys.
+        // The index gets at least a sixteenth of the heap, so that a node whose heap is hardly
+        // larger than BASE_HEAP_BYTES can still store some keys.
         long indexBytes = Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / 2);
-        // A large value is copied several times on its way to a peer.
+        // This share is small, because a large value is copied several times on its way to a peer.
         long largeReadBytes = heapBytes / 32;
 
         StoreOptions defaults = StoreOptions.defaults(cluster.cluster(), self);

@@ -21,8 +21,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Converts the exceptions of controllers to problem details. It is no {@code @ControllerAdvice},
- * because it would then hide those that a developer adds.
+ * Converts the exceptions of controllers to problem details. It is not a {@code @ControllerAdvice},
+ * because it would then hide any such advice that a developer adds.
  */
 final class ProblemHandler implements HandlerExceptionResolver {
 
@@ -38,8 +38,9 @@ final class ProblemHandler implements HandlerExceptionResolver {
     }
 
     /**
-     * Adds two instances to Spring's resolvers. One follows the first resolver, which calls methods
-     * with {@code @ExceptionHandler}. The other takes the checked exceptions that Spring leaves.
+     * Adds two instances to Spring's resolvers. The instance for runtime exceptions comes directly
+     * after Spring's first resolver, which calls the methods with {@code @ExceptionHandler}. The
+     * other instance comes last, and takes the checked exceptions that Spring has not handled.
      */
     static void addTo(List<HandlerExceptionResolver> resolvers) {
         resolvers.add(1, new ProblemHandler(RuntimeException.class));

@@ -39,7 +39,10 @@ final class SpringTaskTimers implements ScheduledTaskHolder, DisposableBean {
         registrar.setScheduler(thread);
     }
 
-    /** Returns the scheduler for the core. It leaves everything but named timers to the loop. */
+    /**
+     * Returns the scheduler for the core. It runs named timers as Spring's tasks, and passes all
+     * other calls on to the event loop.
+     */
     Scheduler scheduler() {
         return new Scheduler() {
             @Override
@@ -106,7 +109,10 @@ final class SpringTaskTimers implements ScheduledTaskHolder, DisposableBean {
             };
         }
 
-        /** Waits for the work, so that runs do not pile up while the loop is busy. */
+        /**
+         * Passes the work to the event loop and waits until it is done, so that runs do not pile up
+         * while the loop is busy.
+         */
         @Override
         public void run() {
             CountDownLatch done = new CountDownLatch(1);

@@ -181,7 +181,8 @@ class StoreConfiguration {
     }
 
     /**
-     * Assigns the versions of writes. It keeps a bound in the store, so that they never go back.
+     * Assigns the versions of writes. It keeps an upper bound for their timestamps on disk, so that
+     * timestamps do not go back when the node restarts.
      */
     @Bean
     TimestampGuard timestampGuard(NodeContext nodeContext, WalStore store) {

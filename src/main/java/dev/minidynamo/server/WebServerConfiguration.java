@@ -35,8 +35,8 @@ import org.springframework.web.filter.ServerHttpObservationFilter;
 /**
  * Configures the web server of a node, Jetty, with the hooks of the package {@code loop}.
  *
- * <p>A node has Spring Boot's autoconfiguration, but none of its filters, because each request for
- * a key would pay for them. The metric {@code http.server.requests} is therefore off by default.
+ * <p>A node has Spring Boot's autoconfiguration, but none of its filters, because they would slow
+ * down each request for a key. The metric {@code http.server.requests} is therefore off by default.
  *
  * <p>No thread is virtual. A virtual thread that waits to load a class from the jar keeps its
  * carrier thread (JEP 491). If all carriers are kept in this way, the owner of the jar's lock never
@@ -74,8 +74,8 @@ class WebServerConfiguration {
     }
 
     /**
-     * Switches off a filter of Spring Boot that costs time for each key. The servlet provides the
-     * current request to controllers by itself.
+     * Switches off a filter of Spring Boot that would slow down each request for a key. The servlet
+     * provides the current request to controllers by itself.
      */
     @Bean
     FilterRegistrationBean<RequestContextFilter> noRequestContextFilter() {

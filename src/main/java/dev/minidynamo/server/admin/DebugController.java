@@ -47,7 +47,7 @@ final class DebugController {
     private static final String EXPLAIN_PATH = "/debug/explain/";
     private static final String PRETTY = "pretty";
 
-    /** As long as a read waits by default; a slower replica is shown as unreachable. */
+    /** The same as the default timeout of a read. A slower replica is shown as unreachable. */
     private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
 
     private final BuildVersion build = BuildVersion.ofThisProgram();
@@ -81,7 +81,10 @@ final class DebugController {
                                 : ResponseJson.MAPPER.writeValueAsBytes(answer));
     }
 
-    /** Whether the answer is to be indented. Without the parameter, only a browser's is. */
+    /**
+     * Whether the JSON should be indented. The parameter {@code pretty} decides this; if it is
+     * missing, only a browser gets indented JSON.
+     */
     private static boolean isForPerson(RawRequest request) {
         String pretty = request.query().text(PRETTY);
         String accept = request.headers().get(HttpHeaders.ACCEPT);
@@ -90,7 +93,11 @@ final class DebugController {
                 : !pretty.matches("(?i)false|0");
     }
 
-    /** The {@code HttpURLConnection} of Java 17 also asks for HTML, followed by GIF images. */
+    /**
+     * Whether an {@code Accept} header comes from a browser, which asks for HTML. The {@code
+     * HttpURLConnection} of Java 17 also asks for HTML, but can be recognised because it asks for
+     * GIF images too.
+     */
     private static boolean isOfBrowser(String accept) {
         return accept.contains(MediaType.TEXT_HTML_VALUE)
                 && !accept.contains(MediaType.IMAGE_GIF_VALUE);

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Describes what each node stores of a key: newest, stale, missing or unreachable, and hints. */
+/**
+ * Describes, for each node, the state of its copy of a key (newest, stale, missing or unreachable)
+ * and the hints that it keeps for the key.
+ */
 final class KeyReplicasReportBuilder {
 
     private final Map<NodeId, Reply> answers;
@@ -26,8 +29,9 @@ final class KeyReplicasReportBuilder {
     private final @Nullable Version newest;
 
     /**
-     * @param copies the cells of the replicas if the key keeps siblings, otherwise empty. The
-     *     version of a cell does not show which of the concurrent values the replica has
+     * @param copies the cells of the replicas if the key keeps siblings, otherwise empty. They are
+     *     needed because the version of a cell alone does not show which of the concurrent values
+     *     the replica has
      */
     KeyReplicasReportBuilder(Map<NodeId, Reply> answers, Map<NodeId, Reply> copies) {
         this.answers = answers;

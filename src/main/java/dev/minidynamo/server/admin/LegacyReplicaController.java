@@ -33,7 +33,8 @@ import java.util.List;
 
 /**
  * {@code /internal/put}, {@code /internal/get} and {@code /internal/keys}: JSON requests that
- * access only this node's own replica. They keep their first form, so that old scripts work.
+ * access only this node's own replica. They keep the format of the first release, so that old
+ * scripts work.
  */
 @RestController
 public final class LegacyReplicaController {
@@ -150,7 +151,10 @@ public final class LegacyReplicaController {
         return new Keys(entries, page.more());
     }
 
-    /** A page also has the keys for which this node only keeps a hint. */
+    /**
+     * Adds an entry if this node's own replica has a value for the key. The check is needed because
+     * a scan also returns the keys for which this node only keeps a hint.
+     */
     private void addOwnCopy(Key key, List<Entry> entries) {
         if (ask(new Request.Inspect(key))
                         instanceof Reply.Inspected(Reply.PageEntry own, boolean tombstone, _)

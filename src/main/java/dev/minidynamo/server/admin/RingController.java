@@ -136,8 +136,9 @@ final class RingController {
      * @param ids the names of the members, separated by commas; several only if {@code dead} is
      *     true
      * @param dead whether the members are down for good and cannot hand over their data
-     * @param temporarySince the epoch of the ring that the member has joined, if the member was
-     *     only temporary, and {@code nodes.json} decided the members of that ring
+     * @param temporarySince the epoch of the ring just before a temporary member joined. It is
+     *     given only if {@code nodes.json} decided the members of that ring, and lets the file
+     *     decide them again once the member has left
      */
     @DeleteMapping("/nodes/{ids}")
     MembersReport.Change remove(

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 @RestController
 public final class LocalCopiesController {
 
-    /** Limits the reads that wait for a disk that hangs. */
+    /** The maximum number of concurrent reads, so that reads do not pile up if the disk hangs. */
     static final int MAX_READS = 8;
 
     /** A cursor is the number of a leaf of the index. */
@@ -81,7 +81,11 @@ public final class LocalCopiesController {
         return this.<HintPage>read(done -> reader.hints(id, cursor, done));
     }
 
-    /** Changes nothing. The method is POST because a long prefix does not fit into a URL twice. */
+    /**
+     * Returns a page of the folders and keys below a prefix, and changes nothing. The method is
+     * POST because the query can contain a long prefix twice, as the prefix and in the name of the
+     * last row, which would not fit into a URL.
+     */
     @PostMapping("/copies/folders")
     ResponseEntity<String> folders(
             @RequestBody KeyFolderQuery query, @RequestParam(defaultValue = "0") long since) {

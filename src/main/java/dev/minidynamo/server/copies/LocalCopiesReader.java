@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads the copies and hints of a node for display. It asks no other node and changes nothing, so
- * that watching does not repair. All methods are called on the event loop; workers read the disk.
+ * that looking at a key does not trigger a read repair. All methods are called on the event loop;
+ * workers read the disk.
  *
  * <p>The cost is that the dashboard's table is up to a second behind, and that each node has to
  * remember its last 256 changes.
@@ -44,10 +45,13 @@ final class LocalCopiesReader {
     /** As many as the dashboard's table has rows. */
     static final int RECENT_KEYS = 8;
 
-    /** Each hint needs a disk read, so a page is no longer than a screen. */
+    /** Each hint needs a disk read, so a page has no more hints than fit on a screen. */
     static final int HINTS_PER_PAGE = 20;
 
-    /** A larger value is shown by its size. Siblings are always read, to compare their versions. */
+    /**
+     * A larger value is not read; only its size is shown. A cell with siblings is read whatever its
+     * size, because their versions have to be compared.
+     */
     static final int MAX_READ_BYTES = 64 << 10;
 
     private final Node node;
@@ -156,7 +160,10 @@ final class LocalCopiesReader {
                 : new KeyState(key.bytes(), copy.cell, copy.change, hints);
     }
 
-    /** Reads those of the keys that a log has. {@code hintFor} is null for the node's own log. */
+    /**
+     * Reads previews of the given keys from a log, and skips the keys that the log does not have.
+     * {@code hintFor} is the target of a hint log, or null for the log of the node's own copies.
+     */
     private void preview(
             IndexedCellLog log,
             @Nullable NodeId hintFor,

@@ -19,10 +19,13 @@ import java.util.stream.Stream;
  */
 final class NewestKeysAtStart {
 
-    /** More than a report has, because hints are delivered and tombstones are removed. */
+    /**
+     * More keys than a report shows, because some of them disappear later: hints are delivered, and
+     * tombstones are removed.
+     */
     private static final int MAX_KEYS = 64;
 
-    /** Less than a millisecond of the event loop. */
+    /** A step of this size occupies the event loop for less than a millisecond. */
     private static final int ENTRIES_PER_STEP = 1_024;
 
     private final List<IndexedCellLog> logs;
@@ -59,7 +62,10 @@ final class NewestKeysAtStart {
         }
     }
 
-    /** Returns those that the node still has, newest first; none until the search has ended. */
+    /**
+     * Returns the found keys that the node still has, newest first. The stream is empty until the
+     * search has ended.
+     */
     Stream<Key> keys() {
         return searched
                 ? oldestFirst.reversed().stream()

@@ -57,7 +57,8 @@ final class RecentCopyChanges {
     }
 
     private Consumer<Reply> recording(NodeId from, Request.Write write, Consumer<Reply> onReply) {
-        // A repair is also acknowledged if the node already had the cell.
+        // A repair is acknowledged even if the node already had the cell. So the index entries
+        // before and after it are compared, to see whether it has changed anything.
         boolean repair = write.cause() != Cause.CLIENT && write.hintFor() == null;
         IndexEntry before = repair ? store.entry(write.key()) : null;
         return reply -> {

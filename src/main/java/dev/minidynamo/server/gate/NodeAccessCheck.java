@@ -32,7 +32,10 @@ import java.util.regex.Pattern;
 final class NodeAccessCheck {
     private static final String EXPLAIN_PATH = "/debug/explain/";
 
-    /** What only disguises a path: an encoded letter, or parameters in the first segment. */
+    /**
+     * Matches forms whose only use is to disguise a path: a percent-encoded letter, or parameters
+     * in the first segment.
+     */
     private static final Pattern NEEDLESS_ENCODING =
             Pattern.compile("(?i)%([46][1-9a-f]|[57][0-9a])|^/[^/]*;");
 
@@ -72,7 +75,10 @@ final class NodeAccessCheck {
         }
     }
 
-    /** Whether the servlets could take a path that no route lists for another one. */
+    /**
+     * Whether the servlets could mistake this path, which {@link NodeRoute} does not list, for a
+     * different path.
+     */
     private static boolean isAmbiguous(HttpURI uri) {
         for (UriCompliance.Violation violation : uri.getViolations()) {
             // Spring decodes a path only once, so an encoded percent sign is unambiguous.
@@ -96,7 +102,8 @@ final class NodeAccessCheck {
                     case SECRET -> secrets;
                 };
         if (tokens.isEmpty()) {
-            // With a secret, a node is meant to be reached under any name, as by load balancers.
+            // If the node has a secret, its public routes accept any host name, because clients
+            // such as load balancers may reach the node under any name.
             if (route.access != NodeRoute.Access.ANYONE || secrets.isEmpty()) {
                 checkHost(headers);
             }
@@ -105,7 +112,9 @@ final class NodeAccessCheck {
                 tokens, AuthorizationHeader.of(headers.get(HttpHeader.AUTHORIZATION), "Bearer"))) {
             if (route == NodeRoute.KEYS
                     && headers.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
-                checkOrigin(route, request); // a preflight request never has the token
+                // A browser's CORS preflight request never has the token. If its origin is not
+                // allowed, that is the error to report.
+                checkOrigin(route, request);
             }
             throw new ProblemException(
                             401, "this path requires a bearer token in the Authorization header")

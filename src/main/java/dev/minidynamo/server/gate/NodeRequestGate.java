@@ -47,9 +47,9 @@ import java.util.Objects;
  *
  * <p>So the servlets never wait for a client, and no step blocks.
  *
- * <p>The gate is a Jetty handler in front of Spring, so it sees a request as it was sent, whatever
- * a filter or a forwarded header makes of it later. The cost of step 2 is that every body must fit
- * into memory.
+ * <p>The gate is a Jetty handler in front of Spring, so it sees a request as it was sent, before a
+ * filter or a forwarded header can change it. The cost of step 2 is that every body must fit into
+ * memory.
  */
 public final class NodeRequestGate extends RequestGate {
 
@@ -60,7 +60,10 @@ public final class NodeRequestGate extends RequestGate {
     private static final HttpField NO_SNIFF =
             new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
 
-    /** A browser that has stored an answer would add its ETag to the next request, and so wait. */
+    /**
+     * For the responses to reads with {@code wait}. If a browser stored such a response, it would
+     * add the ETag to its next request, and that request would wait for a change.
+     */
     private static final HttpField NO_STORE =
             new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
 
@@ -80,7 +83,8 @@ public final class NodeRequestGate extends RequestGate {
     private final RouteLimits keyBatchLimits;
 
     /**
-     * @param maxUploadBytes the limit of a multipart body for an added route; negative for none
+     * @param maxUploadBytes the maximum size of a multipart body for a route that a developer has
+     *     added; negative for no limit
      */
     public NodeRequestGate(
             ApiOptions options,
@@ -149,7 +153,8 @@ public final class NodeRequestGate extends RequestGate {
         void admit() {
             addHeaders();
             try {
-                // Jetty can be set to replace the Host header by a forwarded one.
+                // Checks the original request, because Jetty can be configured to replace the Host
+                // header with a forwarded one.
                 accessCheck.check(route, Request.unWrap(request), head);
                 checkHeaders(request);
             } catch (ProblemException problem) {
@@ -204,7 +209,10 @@ public final class NodeRequestGate extends RequestGate {
             serve(getHandler(), buffered, collected, served);
         }
 
-        /** Sends the response, or 503 if those that clients are still reading use all memory. */
+        /**
+         * Sends the response. Sends 503 instead if the memory for responses is used up by other
+         * responses that clients are still reading.
+         */
         private void send(ByteBuffer body) {
             HttpBodyMemoryBudget.Reservation reservation =
                     routeLimits.responseBudget().newReservation();

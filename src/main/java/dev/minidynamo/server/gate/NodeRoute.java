@@ -12,7 +12,7 @@ import java.util.List;
 public enum NodeRoute {
     KEYS(Access.API_TOKEN, Threads.EVENT_LOOP, "/kv", "/kv/*"),
     BATCHES(Access.SECRET, Threads.EVENT_LOOP, "/internal/batch"),
-    /** What the dashboard reads. It contains keys and values. */
+    /** The routes that the dashboard reads. Their responses contain keys and values. */
     CONTENTS(Access.API_TOKEN, Threads.WEB_SERVER, "/notes", "/copies", "/copies/*"),
     PUBLIC(
             Access.ANYONE,
@@ -70,7 +70,10 @@ public enum NodeRoute {
         return OTHER;
     }
 
-    /** Returns the route of a path on a node, where the public endpoints may have moved. */
+    /**
+     * Like {@link #of(String)}, but also recognises the public endpoints of Actuator if the
+     * configuration has moved them to other paths.
+     */
     static NodeRoute of(String path, ActuatorPaths actuator) {
         NodeRoute route = of(path);
         return route == OTHER && actuator.isPublic(path) ? PUBLIC : route;

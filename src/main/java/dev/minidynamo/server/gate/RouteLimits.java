@@ -21,7 +21,10 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
     /** The size of a list of keys from the dashboard. */
     private static final int MAX_KEY_LIST_BYTES = 128 << 10;
 
-    /** Batches may use a quarter of the heap, because they carry the writes of all peers. */
+    /**
+     * The batches from other nodes may use a quarter of the heap, because they carry the writes of
+     * all peers.
+     */
     private static final int BATCH_HEAP_DIVISOR = 4;
 
     /** The batches of clients may use a sixteenth of the heap, also while they wait. */
@@ -33,7 +36,10 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
     /** An upload is kept in memory, so it may have at most an eighth of the heap. */
     private static final int UPLOAD_HEAP_DIVISOR = 8;
 
-    /** Small values are written even while large ones use the memory, if this many of them fit. */
+    /**
+     * A small value is accepted even while large values use all the memory for bodies. A value
+     * counts as small only if at least this many values of its size fit into that memory.
+     */
     private static final int SMALL_VALUES_THAT_FIT = 1024;
 
     static RouteLimits of(NodeRoute route, ApiOptions options) {
@@ -58,7 +64,8 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
                             batchBytes, (int) Math.min(MAX_BATCH_BYTES, batchBytes), timeoutMillis);
             case CONTENTS -> withSharedBudget(minorRouteBytes, MAX_KEY_LIST_BYTES, timeoutMillis);
             case PUBLIC -> withSharedBudget(minorRouteBytes, SMALL_BODY_BYTES, timeoutMillis);
-            // A value can be Base64 in JSON.
+            // The limit is twice the size of a value, because a JSON body can contain the value in
+            // Base64.
             case OTHER ->
                     withSharedBudget(
                             minorRouteBytes, 2 * maxValueBytes + SMALL_BODY_BYTES, timeoutMillis);

@@ -25,10 +25,10 @@ public final class LocalNodeRingView {
     /**
      * @param mismatchedPeers the peers that refuse this node's requests, because their ring has
      *     other members or settings
-     * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before
-     *     the ring does
+     * @param sloppyConfig the settings for sloppy requests. A change in {@code nodes.json} applies
+     *     to them even before the ring has adopted it
      * @param contextCodec the codec for contexts that every member can read
-     * @param clusterMillis the majority's time
+     * @param clusterMillis the time according to the majority of the nodes' clocks
      * @param bypassProblem empty unless the other members send their requests for this node to
      *     another address
      */
@@ -62,7 +62,10 @@ public final class LocalNodeRingView {
         return contextCodec.get();
     }
 
-    /** Returns the majority's time, by which values expire (P8). */
+    /**
+     * Returns the time according to the majority of the nodes' clocks. Values expire by this time
+     * (promise P8).
+     */
     public long clusterMillis() {
         return clusterMillis.getAsLong();
     }
@@ -91,16 +94,18 @@ public final class LocalNodeRingView {
     }
 
     /**
-     * Returns the operator's advice if the members use another address for this node; else empty.
+     * Returns advice for the operator if the other members use another address for this node, and
+     * otherwise an empty text.
      */
     public String bypassProblem() {
         return bypassProblem.get();
     }
 
     /**
-     * Returns why this process serves no keys and what to do, or an empty text if it serves them.
-     * As long as only {@code nodes.json} defines the members, the node serves none if at least half
-     * of them refuse its requests. This also happens briefly if it has lost the ring with its disk.
+     * Returns why this process serves no keys and what to do, or an empty text if it serves keys.
+     * As long as the node knows the members only from its {@code nodes.json}, it serves no keys if
+     * at least half of the members refuse its requests. This also happens briefly after a node has
+     * lost its disk, and with it the stored ring.
      */
     public String refusal() {
         Membership members = ring.members();

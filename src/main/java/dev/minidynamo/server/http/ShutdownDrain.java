@@ -47,7 +47,10 @@ public final class ShutdownDrain implements SmartLifecycle {
         http = server;
     }
 
-    /** Runs before the listener that makes the new state visible in the node's readiness. */
+    /**
+     * Stops or resumes keeping connections open. Runs before the listener that makes the new state
+     * visible in the node's readiness.
+     */
     @EventListener
     @Order(Ordered.HIGHEST_PRECEDENCE)
     synchronized void onReadinessChange(AvailabilityChangeEvent<ReadinessState> change) {
@@ -65,11 +68,14 @@ public final class ShutdownDrain implements SmartLifecycle {
         loop.every(CHECK_INTERVAL_MILLIS, this::updateKeepAlive);
     }
 
-    /** Blocks until the time is over. Because of {@link #getPhase}, nothing has stopped yet. */
+    /**
+     * Blocks for the time of the setting {@code drain}. The node still serves requests meanwhile,
+     * because {@link #getPhase} makes Spring stop this bean first.
+     */
     @Override
     public void stop() {
         running = false;
-        if (ringView.isMember()) { // a node that has left the ring has drained before
+        if (ringView.isMember()) { // a node that has left the ring has already drained
             try {
                 Thread.sleep(drainMillis);
             } catch (InterruptedException e) {

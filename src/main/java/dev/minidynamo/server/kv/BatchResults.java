@@ -45,7 +45,7 @@ final class BatchResults implements BatchListener {
         }
     }
 
-    /** The result of a line without operations. */
+    /** The result of a line that needs no operation, because all its values have expired. */
     private static final Line EXPIRED =
             new Line(204, RequestOutcome.EXPIRED, null, null, null, List.of());
 
@@ -138,7 +138,11 @@ final class BatchResults implements BatchListener {
         return request.operations().get(operation).key();
     }
 
-    /** A line with several values has the result of its first failure, or of its last value. */
+    /**
+     * Records the result of one operation. A line with several values has one operation for each
+     * value. Its result is that of the first operation that fails, or of the last one if none
+     * fails.
+     */
     private void record(int operation, Line result) {
         int line = request.lineOfOperation().get(operation);
         boolean partly = lines[line].outcome == RequestOutcome.WRITTEN && result.failed();
@@ -174,7 +178,7 @@ final class BatchResults implements BatchListener {
                                 lines.length,
                                 failed[0] + 1,
                                 lines[failed[0]].detail);
-        // Never 409, because a 4xx promises that nothing was stored (P2).
+        // The status is never 409, because a 4xx status promises that nothing was stored (P2).
         boolean full = IntStream.of(failed).anyMatch(i -> lines[i].status == 507);
         RequestOutcome outcome =
                 mayHaveStored ? RequestOutcome.INDETERMINATE : RequestOutcome.REJECTED;

@@ -22,10 +22,16 @@ import java.util.function.Supplier;
  */
 final class BulkRequestRunner {
 
-    /** A request takes up to a quarter of this, with its body, its results and its answer. */
+    /**
+     * The heap that the node must have for each of these threads. A request uses up to a quarter of
+     * this amount for its body, its results and its answer.
+     */
     private static final int HEAP_BYTES_PER_THREAD = 60 << 20;
 
-    /** More requests would only share the same window of operations. */
+    /**
+     * More threads would gain nothing, because all batches share one limit for their concurrent
+     * operations (see {@code OperationWindow}).
+     */
     private static final int MAX_THREADS = 4;
 
     private static final int MAX_WAITING = 256;

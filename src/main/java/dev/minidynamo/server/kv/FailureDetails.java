@@ -75,12 +75,19 @@ final class FailureDetails {
         };
     }
 
-    /** In such rounds, replicas also acknowledge a ballot, or the value of an earlier write. */
+    /**
+     * Whether the write has gone through the rounds of a conditional write. In these rounds,
+     * replicas also acknowledge a ballot, or the value of an earlier write. So they may have stored
+     * something even if this write was rejected.
+     */
     private static boolean hasRoundsOfCondition(WriteOutcome write) {
         return !write.rounds().steps().isEmpty();
     }
 
-    /** A conditional delete needs space too, so its client must not be told just to delete keys. */
+    /**
+     * Describes a write that has failed because replicas are full. A conditional delete needs space
+     * too, so the client of a conditional write is told to delete keys without a condition.
+     */
     private static String ofFullReplicas(WriteOutcome.DiskFull write) {
         boolean conditional = hasRoundsOfCondition(write);
         return "too few replicas have space (%s), but the write may still become visible; %s, or give the full nodes more disk space or heap; then %s"
@@ -121,8 +128,8 @@ final class FailureDetails {
 
     /**
      * Returns a clause with the cause if a replica has refused this node's address or data folder,
-     * and otherwise an empty text. Such a refusal has the same reason as that of a replica that is
-     * catching up, but it lasts until an operator acts.
+     * and otherwise an empty text. Such a refusal has the reason {@code NOT_SYNCHRONISED}, like the
+     * refusal of a replica that is catching up, but it lasts until an operator acts.
      */
     private static String lastingRefusal(List<ReplicaAnswer> replicas) {
         return replicas.stream()

@@ -13,9 +13,11 @@ import java.util.Set;
 
 /**
  * Finds the controller method for a key quickly. Spring looks up a path without variables in a map,
- * but compares every other path with all routes. So this class looks up all keys under one path.
+ * but compares every other path with all routes. So this class looks up the path of every key as
+ * the same fixed path, {@code /kv/}.
  *
- * <p>Keys are looked up before the routes of Actuator, which each request would otherwise pay for.
+ * <p>Keys are looked up before the routes of Actuator, because searching these routes first would
+ * slow down each request.
  */
 public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
 

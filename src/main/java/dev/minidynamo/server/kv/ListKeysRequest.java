@@ -58,7 +58,10 @@ record ListKeysRequest(
                 request.headers());
     }
 
-    /** Returns a parameter that limits the keys; empty if it is missing. */
+    /**
+     * Returns the bytes of a parameter that restricts the range of keys, or no bytes if it is
+     * missing.
+     */
     private static byte[] bound(QueryParameters query, String name) {
         byte[] given = query.bytes(name);
         if (given != null && given.length > Key.MAX_BYTES) {

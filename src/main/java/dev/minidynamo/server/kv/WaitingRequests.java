@@ -28,7 +28,10 @@ import java.util.function.Predicate;
  */
 final class WaitingRequests {
 
-    /** The clients of one read have the same tag, and differ at most in the types they accept. */
+    /**
+     * A few answers are enough, because the clients that wait for the same read have sent the same
+     * ETag, and differ at most in the content types that they accept.
+     */
     private static final int MAX_RECENT_ANSWERS = 4;
 
     private final WaitingReads waiting;
@@ -37,7 +40,10 @@ final class WaitingRequests {
     private final int maxWaiting;
     private final Semaphore places;
 
-    /** The answers to the latest outcome, by their variant, the oldest first. */
+    /**
+     * The answers that were built for the latest outcome, the oldest first. The key is the result
+     * of {@link KeyResponses#variantOf}.
+     */
     private final SequencedMap<List<List<String>>, BufferedResponse> recentAnswers =
             new LinkedHashMap<>();
 
@@ -75,8 +81,9 @@ final class WaitingRequests {
     }
 
     /**
-     * Builds an answer once for the many clients of one read, because megabytes of JSON for each
-     * would stall the event loop. These clients are answered one after the other, in one task.
+     * Builds an answer only once for all the clients that wait for the same read, because building
+     * megabytes of JSON for each client would stall the event loop. These clients are answered one
+     * after the other, in one task of the loop.
      */
     @SuppressWarnings("ReferenceEquality") // Equal outcomes can belong to different queries.
     private <T> BufferedResponse sharedAnswer(

@@ -7,8 +7,8 @@ import org.slf4j.event.Level;
 /**
  * Logs the increases of one counter. The first increase is logged at once. If the counter keeps
  * growing, the next line waits until the counter stands still, or for a minute. So a long failure
- * does not use up the burst of the {@link LineLimiter} in its first seconds, and its last line
- * comes soon after its end.
+ * does not use up, in its first seconds, all the lines that the {@link LineLimiter} allows at once.
+ * And the last line about the failure is logged soon after the failure has ended.
  */
 final class CounterLines {
 
@@ -21,7 +21,7 @@ final class CounterLines {
     private boolean growing;
     private long total;
 
-    /** The increase that waits for a line. */
+    /** The increase that has not been logged yet. */
     private long pending;
 
     private long firstIncreaseMillis;

@@ -10,8 +10,8 @@ import java.util.Locale;
 /**
  * Logs how many hints this node keeps for one peer, and how they have ended.
  *
- * <p>The pause between the lines with a new number doubles. So a demonstration soon shows the right
- * number, and an outage of a day has only a few dozen lines.
+ * <p>While the number of hints changes, the pause before the next line doubles with each line. So a
+ * demonstration soon shows the right number, and an outage of a day has only a few dozen lines.
  */
 final class HintLines {
     private static final long FIRST_PAUSE_MILLIS = 3_000;
@@ -20,16 +20,22 @@ final class HintLines {
     private final LogLines lines;
     private final LineLimiter limiter = new LineLimiter();
 
-    /** The number of hints in the last line; 0 if that line was about their end. */
+    /** The number of hints that the last line reported; 0 if it reported that no hints are left. */
     private long loggedCount;
 
     private long loggedMillis;
     private long pauseMillis;
 
-    /** Whether hints of an outage were kept or have ended since the last line about their end. */
+    /**
+     * Whether the line "No hints … are left" still has to be logged, because hints were kept or
+     * have ended during an outage since that line was last logged.
+     */
     private boolean endIsDue;
 
-    /** The ended hints that a line has counted, or that no line will count. */
+    /**
+     * The ended hints that the next line leaves out: they have been logged already, or they ended
+     * while there was no outage.
+     */
     private EndedHints settled = EndedHints.NONE;
 
     private EndedHints ended = EndedHints.NONE;
@@ -59,7 +65,8 @@ final class HintLines {
                 logCount(hints, FIRST_PAUSE_MILLIS, nowMillis);
             }
         } else if (hints.count() != loggedCount
-                // The pause has to lie within one outage, or a flapping peer would flood the log.
+                // The peer must have been away for the whole pause. Otherwise, a peer that keeps
+                // going down and coming back would flood the log.
                 && Math.min(awayMillis, nowMillis - loggedMillis) >= pauseMillis) {
             logCount(hints, Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS), nowMillis);
         }

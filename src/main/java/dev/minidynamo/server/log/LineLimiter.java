@@ -7,7 +7,7 @@ final class LineLimiter {
     /** The beginnings and ends of three outages in a row are logged without delay. */
     private static final int BURST_LINES = 6;
 
-    /** The time from which a whole burst is allowed again. */
+    /** The time from which all {@link #BURST_LINES} lines are allowed at once again. */
     private long restedAtMillis = Long.MIN_VALUE;
 
     /** Counts a line and returns true, or returns false if the line has to wait. */
@@ -20,7 +20,7 @@ final class LineLimiter {
         return true;
     }
 
-    /** Whether a whole burst is allowed. */
+    /** Whether all {@link #BURST_LINES} lines would be allowed at once now. */
     boolean isRested(long nowMillis) {
         return restedAtMillis <= nowMillis;
     }

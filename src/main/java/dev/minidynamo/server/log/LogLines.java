@@ -8,7 +8,10 @@ import java.util.function.BiConsumer;
 /** Formats lines, and passes them on to the log. */
 final class LogLines {
 
-    /** A line that comes this long after its cause says which time it covers. */
+    /**
+     * A line that is logged at least this long after its event says how late it is, or which period
+     * it covers.
+     */
     static final long LATE_MILLIS = 4_000;
 
     private final BiConsumer<Level, String> log;
@@ -31,7 +34,10 @@ final class LogLines {
         return minutes < 60 ? minutes + " min" : minutes / 60 + " h " + minutes % 60 + " min";
     }
 
-    /** Returns the last sentence of a late line, or an empty string if the line is in time. */
+    /**
+     * Returns the sentence "This line is … late.", which is appended to a line that was delayed by
+     * {@code millis}. Returns an empty string if the delay is short.
+     */
     static String delay(long millis) {
         return millis < LATE_MILLIS ? "" : " This line is " + duration(millis) + " late.";
     }

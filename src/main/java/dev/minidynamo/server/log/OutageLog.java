@@ -24,9 +24,9 @@ import java.util.function.BiConsumer;
  * replayed at its start, when it caught up, which copies were repaired, and how many requests
  * failed.
  *
- * <p>Once a second, it compares the node's status with what it has logged so far. So a request
- * costs nothing here. If a {@link LineLimiter} holds a line back, a later line has the current
- * state and the whole count, and says which time it covers or how late it is.
+ * <p>Once a second, it compares the node's status with what it has logged so far. So this logging
+ * adds no work to requests. If a {@link LineLimiter} holds a line back, a later line has the
+ * current state and the whole count, and says which time it covers or how late it is.
  */
 public final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
@@ -36,7 +36,10 @@ public final class OutageLog {
     /** After such a gap between two samples, the peers may have considered this node down. */
     private static final long OWN_PAUSE_MILLIS = 3_000;
 
-    /** How long repairs are logged after an outage. Enough to type a demonstration by hand. */
+    /**
+     * How long repairs are logged after an outage. This is long enough for someone who types the
+     * commands of a demonstration by hand.
+     */
     private static final long RECOVERY_MILLIS = 600_000;
 
     private final LogLines lines;
@@ -118,7 +121,8 @@ public final class OutageLog {
     }
 
     private void checkCatchUp(OutageSample sample, long nowMillis) {
-        // The nodes of a new cluster wait for each other too, but have nothing to catch up with.
+        // The nodes of a new cluster also wait for each other before they answer reads. They have
+        // no keys to catch up on, so this is not logged.
         boolean behind = sample.catchingUp() && (sample.keys() > 0 || catchingUp.holds());
         if (!catchingUp.update(behind, nowMillis)) {
             return;

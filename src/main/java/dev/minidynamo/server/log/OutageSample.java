@@ -42,7 +42,10 @@ record OutageSample(
             long timesDown,
             String whyUnreachable) {
 
-        /** Nodes that are stopped together do not report each other within this time. */
+        /**
+         * A peer is reported only after it has been silent for this long, so that nodes that are
+         * stopped together do not report each other as unreachable.
+         */
         private static final long STOP_MILLIS = 2_000;
 
         /** Whether the peer has been down for long enough to be worth a line. */
@@ -51,7 +54,10 @@ record OutageSample(
         }
     }
 
-    /** The hints for a member, or for a former member: those that are kept, and all others. */
+    /**
+     * The hints for a member or a former member. {@code count} is the number of hints that are
+     * still kept, and {@code ended} counts those that were delivered or have ended otherwise.
+     */
     record Hints(NodeId target, long count, EndedHints ended) {}
 
     /**

@@ -9,7 +9,10 @@ import org.slf4j.event.Level;
 /** Logs when one peer becomes unreachable, and when it is back. */
 final class PeerLines {
 
-    /** Nodes that are started together do not report each other within this time. */
+    /**
+     * A peer that has never answered is reported only after this time, so that nodes that are
+     * started together do not report each other as unreachable.
+     */
     private static final long START_MILLIS = 30_000;
 
     /** What the log has said of the peer so far. */

@@ -38,8 +38,8 @@ final class ProblemLines {
     }
 
     /**
-     * Says what a problem was. The words differ from the problem's own text, so that a search for
-     * that text finds only the beginning of the problem.
+     * Describes a problem that is over. The words differ from the problem's own text, so that a
+     * search of the log for that text finds only the line at which the problem began.
      */
     static String inThePast(String subject) {
         return switch (subject) {

@@ -75,7 +75,8 @@ public final class AsyncResponseHandler implements AsyncHandlerMethodReturnValue
     private void sendLater(CompletableFuture<BufferedResponse> future, HttpServletRequest request) {
         AsyncContext asyncContext = request.startAsync();
         asyncContext.setTimeout(0);
-        // The servlet's own response would change the content type that a client has stored.
+        // Writes to Jetty's underlying response, because the servlet response would change the
+        // content type that a client has stored with the value.
         Response response =
                 ServletContextRequest.getServletContextRequest(request)
                         .getServletContextResponse()

@@ -14,8 +14,9 @@ import java.util.Arrays;
  * A response that keeps what the servlets write, so that writing never waits for the client. The
  * gate sends it when the servlets have finished.
  *
- * <p>A thread of the web server may wait. So there, a stream of events, a very long body and what
- * another thread writes later are sent while they are written.
+ * <p>Unlike the event loop, a thread of the web server may wait for the client. If such a thread
+ * serves the request, three kinds of body are not kept but sent as they are written: a stream of
+ * events, a very long body, and a body that another thread writes later.
  */
 public final class BufferingServletResponse extends Response.Wrapper {
 

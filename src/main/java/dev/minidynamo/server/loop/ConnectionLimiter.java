@@ -32,12 +32,13 @@ public final class ConnectionLimiter implements Connection.Listener {
     static final int IDLE_TIMEOUT_MILLIS = 600_000;
 
     /**
-     * The silence after which a connection counts as idle although its request is not finished. It
-     * covers a wait for replicas or a lost packet, but stalled requests must not displace peers.
+     * The time without traffic after which a connection counts as idle although its request is not
+     * finished. It is long enough for a wait for replicas or for a lost packet. It is limited so
+     * that the connections of stalled requests are closed before those of peers.
      */
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
-    /** The attribute of a connection with the number of its responses "100 Continue". */
+    /** The name of the attribute that counts the "100 Continue" responses of a connection. */
     private static final String INTERIM_RESPONSES = "interimResponses";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
@@ -73,8 +74,8 @@ public final class ConnectionLimiter implements Connection.Listener {
     }
 
     /**
-     * Returns the time since the last byte in either direction, less the pause that a request may
-     * make.
+     * Returns how long a connection has been idle: the time since the last byte in either
+     * direction, minus {@link #MAX_PAUSE_MILLIS} if a request is in progress.
      */
     private static long idleMillis(Connection connection) {
         if (isWaiting(connection)) {
@@ -94,7 +95,8 @@ public final class ConnectionLimiter implements Connection.Listener {
         ConnectionMetaData attributes = request.getConnectionMetaData();
         Connection connection = attributes.getConnection();
         attributes.setAttribute(INTERIM_RESPONSES, interimResponses(connection) + 1);
-        // None is sent if the body has already arrived, so the number is corrected at the end.
+        // Jetty sends no "100 Continue" if the body has already arrived, so the count is corrected
+        // when the request is complete.
         Request.addCompletionListener(
                 request,
                 _ ->
@@ -115,7 +117,10 @@ public final class ConnectionLimiter implements Connection.Listener {
                 : 0;
     }
 
-    /** Records that a request waits for a change, so that its connection is not idle meanwhile. */
+    /**
+     * Records that a request waits for a change (long polling), so that its connection does not
+     * count as idle meanwhile.
+     */
     public static void expectSilence(Request request) {
         Connection connection = request.getConnectionMetaData().getConnection();
         if (socketOf(connection) instanceof EventLoopConnector.Client client) {

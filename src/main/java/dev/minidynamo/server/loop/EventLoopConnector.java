@@ -120,8 +120,9 @@ public final class EventLoopConnector extends ServerConnector {
         private final SelectionKey key;
 
         /**
-         * How often the socket may be read before the loop selects it again. It is 0 when all data
-         * has been read, which saves a system call.
+         * How many more times the socket may be read before the selector has to report it as
+         * readable again. It becomes 0 when all data has been read, which saves a system call that
+         * would find no data.
          */
         private volatile int readsLeft;
 

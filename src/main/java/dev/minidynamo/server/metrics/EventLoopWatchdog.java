@@ -11,8 +11,9 @@ import org.springframework.stereotype.Component;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Logs where the event loop waits, if it does so for seconds. The product's code never waits there,
- * but a filter or interceptor that somebody has added also runs on the loop for {@code /kv}.
+ * Logs the stack trace of the event loop if the loop is blocked for seconds. The code of this
+ * project never blocks the loop. But a filter or interceptor that a developer has added may do so,
+ * because it runs on the loop for requests to {@code /kv}.
  */
 @Component
 final class EventLoopWatchdog {
@@ -27,7 +28,10 @@ final class EventLoopWatchdog {
 
     private final Scheduler loop;
 
-    /** The checks that found the loop waiting, since it last ran a task of this class. */
+    /**
+     * The number of checks that have found the loop waiting. A task on the loop resets it, so it
+     * keeps growing only while the loop runs no tasks.
+     */
     private final AtomicInteger waitingChecks = new AtomicInteger();
 
     private volatile @Nullable Thread thread;

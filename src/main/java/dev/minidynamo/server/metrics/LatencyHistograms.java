@@ -37,7 +37,10 @@ final class LatencyHistograms implements Collector {
         this.commonLabels = commonLabels;
     }
 
-    /** Registers the histogram, unless one of Micrometer's filters denies it, with their tags. */
+    /**
+     * Registers the histogram with the tags that Micrometer's filters add. Does nothing if one of
+     * the filters denies the metric.
+     */
     static void register(
             PrometheusRegistry registry, NodeStatusSampler sampler, List<MeterFilter> filters) {
         Meter.Id id =

@@ -138,7 +138,7 @@ final class NodeHealthIndicators {
         });
     }
 
-    /** Whether this node's clock agrees with the majority's (promise P8). */
+    /** Whether this node's clock agrees with the majority of the nodes' clocks (promise P8). */
     @Bean
     HealthIndicator clockHealthIndicator(Node ringView) {
         long allowedMillis = ringView.options().coordinator().maxDriftMillis();
@@ -151,7 +151,10 @@ final class NodeHealthIndicators {
         });
     }
 
-    /** Whether the node's {@code nodes.json} is one that the ring may follow, and what differs. */
+    /**
+     * Whether the node's {@code nodes.json} is acceptable; DOWN if it was refused. The details say
+     * how the file differs from the ring.
+     */
     @Bean
     HealthIndicator nodesFileHealthIndicator(Node node) {
         return fromSample(sample -> {
@@ -167,7 +170,7 @@ final class NodeHealthIndicators {
         });
     }
 
-    /** Whether the node is free of failures that last. */
+    /** Whether the node has no lasting problems. */
     @Bean
     HealthIndicator problemsHealthIndicator() {
         return fromSample(sample -> {

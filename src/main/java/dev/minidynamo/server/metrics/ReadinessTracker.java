@@ -15,9 +15,9 @@ import java.util.List;
  * Whether clients should send requests to this node.
  *
  * <p>A node that has just started is not ready until it may answer reads itself, and R nodes may
- * answer strict reads. Kubernetes restarts the next node only then. If a node is down, this could
- * take forever, so the node does not wait. For this reason, the first node of a new cluster becomes
- * ready alone.
+ * answer strict reads. In a rolling restart, Kubernetes waits for this before it restarts the next
+ * node. If a peer is down, these conditions might never be met, so the node then becomes ready
+ * without them. This also lets the first node of a new cluster become ready alone.
  *
  * <p>A node that was ready stays ready when others fail, because no other node could serve its
  * clients better. It ceases to be ready before it stops or leaves the ring.

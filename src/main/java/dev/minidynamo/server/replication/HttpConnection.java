@@ -44,7 +44,7 @@ public final class HttpConnection implements AutoCloseable {
 
     public record Response(int status, HttpFields headers, byte[] body) {}
 
-    /** Shorter than an operation, so that a fallback can still be asked. */
+    /** Shorter than the timeout of an operation, so that there is still time to ask a fallback. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
     /** Above the largest answer that {@code ReplicationController} sends. */
@@ -90,7 +90,9 @@ public final class HttpConnection implements AutoCloseable {
             try {
                 return connect(host, other, port, tls);
             } catch (SocketException | UnsupportedAddressTypeException alsoThere) {
-                throw refused; // The other failure may only say that this system lacks IPv6.
+                // Reports the first failure, because the second may only mean that this system
+                // lacks IPv6.
+                throw refused;
             }
         }
     }
@@ -98,7 +100,9 @@ public final class HttpConnection implements AutoCloseable {
     private static HttpConnection connect(
             String name, String host, int port, @Nullable SSLContext tls) throws IOException {
         Socket socket =
-                SocketChannel.open().socket(); // ignores proxies, and reads with one system call
+                // Unlike a plain Socket, the socket of a channel ignores proxy settings, and reads
+                // with one system call.
+                SocketChannel.open().socket();
         try {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
             InetSocketAddress address = new InetSocketAddress(host, port);
@@ -182,7 +186,9 @@ public final class HttpConnection implements AutoCloseable {
         out.write(message);
         ByteBuffer read = ByteBuffer.wrap(buffer, 0, 0);
         do {
-            if (reader.complete) { // the answer to the last request, or an interim answer (1xx)
+            // The parser still holds the answer to the previous request, or an interim answer
+            // (1xx).
+            if (reader.complete) {
                 parser.reset();
                 reader.begin();
             }

@@ -28,9 +28,9 @@ import javax.net.ssl.SSLContext;
  * Sends requests to other nodes over HTTP. Each peer has one queue for cells that clients write,
  * one for lists, one for other urgent requests, such as reads and heartbeats, and one for
  * background work. Each queue has its own thread and connection. So a peer that hangs does not
- * delay requests to others, and hints and anti-entropy do not delay clients. Lists do not delay
- * reads, and an older release, which refuses a whole batch if it has a list, refuses nothing else
- * with it.
+ * delay requests to others, and hints and anti-entropy do not delay clients. Lists have their own
+ * queue so that they do not delay reads. Also, an older release refuses a whole batch that contains
+ * a list, and would otherwise refuse other requests along with it.
  *
  * <p>Every request gets exactly one reply: from the peer, or a failure if the request could not be
  * sent or timed out. A POST whose requests have all timed out is aborted, so that a peer which
@@ -70,7 +70,8 @@ public final class HttpTransport implements Transport, AutoCloseable {
                 case Request.TreeHashes _, Request.LeafList _, Request.Fetch _ -> reads;
                 case Request.ConfirmTombstones _, Request.ReapTombstones _ -> reads;
                 case Request.ShareRing _, Request.PrepareChange _ -> reads;
-                case Request.ChangeRing _ -> background; // Its slow answer must not delay clients.
+                // This request is answered slowly, and must not delay the requests of clients.
+                case Request.ChangeRing _ -> background;
             };
         }
 

@@ -30,7 +30,8 @@ final class PeerConnection {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
     /**
-     * After this time without use, a connection is checked first; the check takes a millisecond.
+     * A connection that has been unused for this long is checked before it is used again, because
+     * the peer may have closed it. The check takes a millisecond.
      */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
  * peer is logged once, but only if it still refuses requests after a few seconds, because a normal
  * change of the ring takes a moment to reach all nodes.
  *
- * <p>A refusal does not name its sender. So it may come from another node that has the peer's
- * address, which only the exchange of rings after the refusal reveals.
+ * <p>A refusal does not name its sender. So it may come from a different node that listens at the
+ * peer's address. This shows only afterwards, when the two nodes exchange their rings.
  */
 final class RingMismatchTracker {
 
@@ -33,7 +33,7 @@ final class RingMismatchTracker {
     /** For a peer that refuses, a sentence about the other node that has answered in its place. */
     private final Map<NodeId, String> misdirections = new TreeMap<>();
 
-    /** For each peer that a warning has named, the line that ends this warning. */
+    /** For each peer about which a warning was logged, the line to log once the problem is over. */
     private final Map<NodeId, String> closingLines = new TreeMap<>();
 
     RingMismatchTracker(LongSupplier nanoClock) {

@@ -21,7 +21,7 @@ final class DataDirectoryGuard {
     /** The size of a lock file with a process ID. */
     static final int LOCK_BYTES = 20;
 
-    /** Far more than the node.json of a node has. */
+    /** Far larger than any node.json that a node writes. */
     private static final int MAX_IDENTITY_BYTES = 1 << 16;
 
     /** The entries of a data directory that a node overwrites or deletes; see docs/formats.md. */
@@ -54,7 +54,8 @@ final class DataDirectoryGuard {
         } catch (FileAlreadyExistsException e) {
             // The node has run before.
         }
-        // If another user owns the directory, as with a container's volume, its permissions decide.
+        // Entries are made private only if this user owns the directory. If another user owns it,
+        // as with a container's volume, the permissions of the directory decide who has access.
         boolean privateEntries =
                 root.getFileSystem().supportedFileAttributeViews().contains("posix")
                         && Files.getOwner(root).equals(Files.getOwner(lock));
@@ -64,7 +65,10 @@ final class DataDirectoryGuard {
         return new DataDirectoryGuard(privateEntries);
     }
 
-    /** Closes the files that the node has not created itself, such as those of a backup. */
+    /**
+     * Makes the existing entries of the node private. This matters for files that the node has not
+     * created itself, such as those restored from a backup.
+     */
     private static void closeStore(Path root) throws IOException {
         for (String name : NAMES) {
             Path entry = root.resolve(name);
@@ -100,7 +104,10 @@ final class DataDirectoryGuard {
         }
     }
 
-    /** Whether a node has used the directory. A backup has only a log. */
+    /**
+     * Whether a node has used the directory, as its lock file, its node.json or its log shows. A
+     * directory that was restored from a backup has only the log.
+     */
     private static boolean belongsToANode(Path root) throws IOException {
         Path lock = root.resolve(LOCK);
         if (Files.isRegularFile(lock)

@@ -236,7 +236,9 @@ public final class EventLoop implements Scheduler, AutoCloseable {
 
         @Override
         public void cancel() {
-            task = () -> {}; // a timer that another thread created may be added after this
+            // Removing the timer is not enough: if another thread created it, it may be added to
+            // the queue only after this call.
+            task = () -> {};
             timers.remove(this);
         }
 

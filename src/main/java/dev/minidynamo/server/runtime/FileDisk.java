@@ -52,7 +52,10 @@ public final class FileDisk implements Disk, AutoCloseable {
     /** The error number EINVAL, which some file systems return if a directory is synced. */
     private static final int INVALID_ARGUMENT = 22;
 
-    /** The pauses after refusals double from the first to the longest; together they take 1.3 s. */
+    /**
+     * The first pause before a refused rename or deletion is repeated. The pauses double up to
+     * {@link #MAX_PAUSE_MILLIS}, and take 1.3 s together.
+     */
     private static final long FIRST_PAUSE_MILLIS = 10;
 
     private static final long MAX_PAUSE_MILLIS = 640;
@@ -65,7 +68,9 @@ public final class FileDisk implements Disk, AutoCloseable {
     /** The identity of the locked file; null if the file system gives its files none. */
     private final @Nullable Object lockKey;
 
-    /** Whether the current thread may wait. Before the node serves requests, each one may. */
+    /**
+     * Whether the current thread may wait. Until the node serves requests, every thread may wait.
+     */
     private volatile BooleanSupplier mayWait = () -> true;
 
     private FileDisk(Path root, FileChannel lockChannel, DataDirectoryGuard guard)
@@ -146,7 +151,10 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Returns null if another process has locked the directory, or another node of this one. */
+    /**
+     * Takes the lock. Returns null if another process, or another node in this process, has locked
+     * the directory.
+     */
     private static @Nullable FileLock tryLock(FileChannel channel, Path root) throws IOException {
         try {
             return channel.tryLock(LOCKED_BYTE, 1, /* shared= */ false);
@@ -255,7 +263,10 @@ public final class FileDisk implements Disk, AutoCloseable {
         repeatedIfRefused(() -> Files.deleteIfExists(resolve(path)));
     }
 
-    /** From now on, a refusal on the thread of the event loop is not repeated. */
+    /**
+     * From now on, a rename or deletion that the system refuses is not repeated on the thread of
+     * the event loop, because that thread must not wait.
+     */
     public void neverWaitOn(EventLoop loop) {
         mayWait = () -> !loop.onLoop();
     }
@@ -281,7 +292,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Java's message for a denied access has only the paths. */
+    /** Adds a reason to a denied access, because Java's message for it has only the paths. */
     static FileSystemException withReason(FileSystemException refusal) {
         return refusal instanceof AccessDeniedException && refusal.getReason() == null
                 ? new AccessDeniedException(
@@ -359,7 +370,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         private final Path path;
         private final FileChannel channel;
 
-        /** Null on Windows, where the pin keeps the file from being replaced. */
+        /** Null on Windows, where {@link PinnedFiles} keeps the file from being replaced. */
         private final @Nullable ReplacedFileCheck replacement;
 
         private final Closeable pin;

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps other programs from deleting, moving or replacing a node's open files on Windows. A file
- * channel allows that, and Java gives a file no key there by which {@link ReplacedFileCheck} could
- * notice it.
+ * Keeps other programs from deleting, moving or replacing a node's open files on Windows. An open
+ * file channel does not prevent these changes. {@link ReplacedFileCheck} cannot notice them either,
+ * because Java provides no file keys on Windows.
  *
  * <p>A pin is a {@link FileInputStream}, which Java opens without {@code FILE_SHARE_DELETE}. It
  * forbids these changes to the node too, so the node releases the pins of a file before it renames

@@ -29,13 +29,17 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
         }
     }
 
-    /** A lock can only be tested by taking it. This one is shared, and ends with the channel. */
+    /**
+     * Whether a node holds the lock. A lock can only be tested by taking it, so this method takes a
+     * shared lock, which is released when the channel is closed.
+     */
     private static boolean isLocked(FileChannel channel) {
         try {
             return channel.tryLock(FileDisk.LOCKED_BYTE, 1, /* shared= */ true) == null;
         } catch (OverlappingFileLockException heldByThisProcess) {
             return true;
-        } catch (IOException withoutLocks) { // No node starts on such a file system.
+        // The file system cannot lock files, and no node starts on such a file system.
+        } catch (IOException withoutLocks) {
             return false;
         }
     }
@@ -50,7 +54,9 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
                 file, FileChannel.open(file, StandardOpenOption.READ), null, () -> {});
     }
 
-    /** Throws if access is denied, so that a closed folder is not taken for an empty one. */
+    /**
+     * Throws if access is denied, so that an unreadable folder is not mistaken for an empty one.
+     */
     @Override
     public boolean exists(String path) throws IOException {
         try {

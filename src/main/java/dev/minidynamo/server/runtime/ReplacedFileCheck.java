@@ -59,7 +59,10 @@ final class ReplacedFileCheck {
     /** The key of the file; null until the file has been seen with content. */
     private volatile @Nullable Object key;
 
-    /** The last change of the folder after which the file was found in its place. */
+    /**
+     * The folder's time of last change when the file was last found in its place. While this time
+     * stays the same, the file need not be checked again.
+     */
     private volatile @Nullable FileTime checkedFolderTime;
 
     ReplacedFileCheck(Probe probe) throws IOException {
@@ -86,7 +89,10 @@ final class ReplacedFileCheck {
         }
     }
 
-    /** Returns false if the open file has content, but the path leads to an empty copy. */
+    /**
+     * Remembers the key of the file if the file has content. Returns false if the open file has
+     * content, but the path leads to an empty copy.
+     */
     private boolean takeKey() throws IOException {
         boolean hasContent = probe.size() > 0;
         BasicFileAttributes found = probe.atPath();
@@ -97,8 +103,9 @@ final class ReplacedFileCheck {
     }
 
     /**
-     * Looks at the file only if its folder has changed. After a read of a file's attributes, Linux
-     * records the exact time of the next write, which slows down each sync.
+     * Whether the file at the path has the known key. Reads the file's attributes only if its
+     * folder has changed, because after such a read, Linux records the exact time of the next
+     * write, which slows down each sync.
      */
     private boolean hasKey(Object known) throws IOException {
         FileTime changed = probe.folderChanged();

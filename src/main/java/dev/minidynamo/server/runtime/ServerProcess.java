@@ -1,8 +1,8 @@
 package dev.minidynamo.server.runtime;
 
 /**
- * The end of the process that runs a server. It is a bean, so that tests can run many servers in
- * one JVM.
+ * Ends the process that runs a server. It is a bean, so that tests can replace it and run many
+ * servers in one JVM.
  */
 public interface ServerProcess {
 
@@ -28,7 +28,7 @@ public interface ServerProcess {
     /** Begins an orderly shutdown. Returns at once, because the shutdown needs the event loop. */
     void exit(int status);
 
-    /** Ends the server without any orderly step. */
+    /** Ends the server at once, without an orderly shutdown. */
     void halt(int status);
 
     /** Runs a task during an orderly shutdown, also after a start that has failed. */
