@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * {@code POST /kv}: one result for each line, in their order. If a line has failed, the same field
- * is part of a problem document.
+ * The answer to {@code POST /kv}: one result for each line of the batch, in the order of the lines.
+ * If a line has failed, the answer is a problem document, which has the same field {@code results}.
  *
  * @param line the line that is not valid, if the whole batch was refused because of it
  * @param unheard with {@code complete=true}, the members whose writes the reads may have missed

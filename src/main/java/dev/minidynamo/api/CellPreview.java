@@ -26,7 +26,8 @@ public record CellPreview(
      * One value.
      *
      * @param text its beginning; null if the value is not text, or was too large to be read
-     * @param repeated whether another sibling says the same, so that readers get only that one
+     * @param repeated whether this value duplicates another sibling, and is therefore not returned
+     *     to readers
      */
     public record Value(
             Version version, @Nullable String text, int bytes, boolean expired, boolean repeated) {}
@@ -73,6 +74,7 @@ public record CellPreview(
                         .map(value -> new Cell.Live(value.version, new byte[0], "", Cell.NEVER))
                         .toList();
         Siblings siblings = new Siblings(floor, seen, empty);
-        return CellMerge.join(siblings, siblings); // the form in which a merge returns it
+        // Joining the cell with itself gives it the form in which a merge would return it.
+        return CellMerge.join(siblings, siblings);
     }
 }

@@ -26,12 +26,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads and checks the lines of an export or of a batch. Also accepts what other programs make of
- * them: UTF-16 (PowerShell), JSON arrays, and objects that span several lines.
+ * Reads and checks the lines of an export or of a batch. Also accepts the forms into which other
+ * programs convert such lines: UTF-16 (PowerShell), JSON arrays, and objects that span several
+ * lines.
  */
 public final class JsonLineReader implements KeySource {
 
-    /** September 2001. An earlier expiry is a time in seconds, or stands for "never". */
+    /**
+     * September 2001. A smaller number is not a plausible expiry: it is a time in seconds, or is
+     * meant as "never".
+     */
     private static final long MIN_EXPIRY_MILLIS = 1_000_000_000_000L;
 
     /** The largest value as Base64, with line breaks. */
@@ -43,7 +47,10 @@ public final class JsonLineReader implements KeySource {
     /** Several times what a cart can hold after a network split. */
     private static final int MAX_VALUES = 10_000;
 
-    /** A cart has 8 MiB at most. */
+    /**
+     * Twice the size of the largest value. This leaves room for a whole cart, which has at most 8
+     * MiB.
+     */
     private static final long MAX_LINE_BYTES = 2L * KeyLimits.MAX_VALUE_BYTES;
 
     private static final JsonFactory JSON =
@@ -154,8 +161,8 @@ public final class JsonLineReader implements KeySource {
     }
 
     /**
-     * Omits the list of all tokens that JSON allows at a place, which follows a colon, and names
-     * control characters in words.
+     * Returns the parser's error message in a shorter form. It omits the part after the colon,
+     * which lists all tokens that JSON allows at this place, and names control characters in words.
      */
     public static String reasonOf(JacksonException invalid) {
         String reason = invalid.getOriginalMessage().split(": ", 2)[0];

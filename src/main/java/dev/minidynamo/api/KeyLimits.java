@@ -2,7 +2,7 @@ package dev.minidynamo.api;
 
 import java.util.concurrent.TimeUnit;
 
-/** The limits of the API for keys, which nodes enforce and clients keep. */
+/** The limits of the API for keys, which nodes enforce and clients respect. */
 public final class KeyLimits {
 
     /** Ten years; a larger number is probably a date, or a time in milliseconds. */
@@ -20,7 +20,7 @@ public final class KeyLimits {
     /** The size of a batch; a value of 1 MiB fits also as Base64. */
     public static final int MAX_BATCH_BYTES = 4 << 20;
 
-    /** The content type is stored with every copy of the value. */
+    /** The limit is small, because the content type is stored with every copy of the value. */
     public static final int MAX_CONTENT_TYPE_CHARS = 255;
 
     /** The longest {@code wait} of a read. Proxies and browsers allow a request about this long. */

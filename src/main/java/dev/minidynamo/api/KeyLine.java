@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record KeyLine(Action action, byte[] key, List<ValueToWrite> values, String context) {
 
-    /** The names are the methods of the single requests. */
+    /** The names are the HTTP methods of the corresponding single requests. */
     public enum Action {
         GET,
         PUT,
@@ -41,7 +41,10 @@ public record KeyLine(Action action, byte[] key, List<ValueToWrite> values, Stri
         return put(key, new ValueToWrite(value, contentType, 0));
     }
 
-    /** Returns this write with the context of a read; null or empty if the read had none. */
+    /**
+     * Returns this write with the context of an earlier read, so that it replaces the values that
+     * were read. {@code read} is null or empty if the read returned no context.
+     */
     public KeyLine replacing(@Nullable String read) {
         return new KeyLine(action, key, values, read == null ? "" : read);
     }

@@ -10,15 +10,22 @@ import java.util.regex.Pattern;
 /** The cursor of a list of keys: the last key of a page, in URL-safe Base64. */
 public final class ListCursor {
 
-    /** What programming languages make of a missing cursor. These words are valid Base64 too. */
+    /**
+     * The texts that programming languages print for a null value, and that a client may send by
+     * mistake if it has no cursor. These words are also valid Base64.
+     */
     private static final Set<String> NULL_WORDS = Set.of("null", "NULL", "None", "nil");
 
-    /** Follows a real cursor that equals such a word. No other cursor has five characters. */
+    /**
+     * Is appended to a real cursor that happens to equal one of the {@link #NULL_WORDS}. The mark
+     * is unambiguous, because Base64 without padding never has five characters.
+     */
     private static final String MARK = "_";
 
     /**
-     * Begins the cursor of a reverse list, with so many "r" that its length is 4n + 1. No text in
-     * Base64 has such a length.
+     * The beginning of the cursor of a reverse list. The number of letters "r" is chosen so that
+     * the length of the whole cursor is 4n + 1. No text in Base64 has such a length, so the cursor
+     * cannot be mistaken for that of a forward list.
      */
     private static final Pattern REVERSE = Pattern.compile("r{1,4}-");
 
@@ -46,8 +53,9 @@ public final class ListCursor {
     }
 
     /**
-     * Whether a client has sent its word for a missing cursor. Nodes of earlier versions add no
-     * mark, so the word is a cursor if it continues a prefix that is not ASCII.
+     * Whether the text is one of the {@link #NULL_WORDS}, and not a real cursor. Nodes of earlier
+     * versions do not append the {@link #MARK}. So the word counts as a real cursor if the list's
+     * prefix is not ASCII, and the word decodes to a key with this prefix.
      */
     public static boolean isNullWord(String text, byte[] prefix) {
         if (!NULL_WORDS.contains(text)) {

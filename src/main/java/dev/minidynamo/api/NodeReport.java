@@ -27,11 +27,12 @@ import java.util.stream.Stream;
  * @param version null if the node does not report it
  * @param commit the commit of the node's build; null if it is unknown
  * @param ringEpoch the epoch of the ring, which grows with each change
- * @param nodesFileDifference what its {@code nodes.json} says and the cluster does not do, or empty
+ * @param nodesFileDifference how the node's {@code nodes.json} differs from what the cluster uses;
+ *     empty if it does not differ
  * @param links the active link faults, by peer
  * @param pendingPartitions the ranges of partitions that the node owns but may not answer for yet,
  *     because some of their data may be missing; each as its first and last partition
- * @param mode the mode of requests that name none; null if the node has an older version
+ * @param mode the default mode of requests; null if the node has an older version
  * @param disk null if the node has an older version
  */
 public record NodeReport(
@@ -98,7 +99,8 @@ public record NodeReport(
     }
 
     /**
-     * Whether the node's replica answers such reads, apart from its {@link #pending} partitions.
+     * Whether the node's replica answers sloppy reads or, if {@code sloppy} is false, strict reads.
+     * The result does not apply to its {@link #pending} partitions.
      */
     public boolean answersReads(boolean sloppy) {
         return synchronised

@@ -8,12 +8,17 @@ import java.util.regex.Pattern;
 /** The keys that scenarios write, such as {@code scenario:mydviyz1:tea}. */
 public final class ScenarioKeyNames {
 
-    /** The key of a cart has the prefix of carts in front. */
+    /**
+     * Matches the prefix of a run anywhere in a key, because the key of a cart begins with the
+     * prefix of carts.
+     */
     private static final Pattern RUN = Pattern.compile("scenario:[0-9a-z]{8,9}:(?=.)");
 
     private ScenarioKeyNames() {}
 
-    /** Returns what sets the keys of a run apart from all others. */
+    /**
+     * Returns the prefix that distinguishes the keys of one run of a scenario from all other keys.
+     */
     public static String prefixOfRun(long startedMillis) {
         return "scenario:" + Long.toString(startedMillis, Character.MAX_RADIX) + ":";
     }
@@ -27,7 +32,10 @@ public final class ScenarioKeyNames {
         return RUN.matcher(key).replaceFirst("");
     }
 
-    /** Whether a later run has written one of {@code keys}, and pages give both the same name. */
+    /**
+     * Whether {@code keys} has a key of a later run that differs from {@code key} only in the
+     * prefix of its run. The dashboard would show both under the same name.
+     */
     public static boolean isSuperseded(Key key, List<Key> keys) {
         if (!contains(key)) {
             return false;
@@ -38,7 +46,10 @@ public final class ScenarioKeyNames {
                 .anyMatch(other -> other.toString().compareTo(key.toString()) > 0);
     }
 
-    /** Returns the name of a key among others: without its run, unless two would look the same. */
+    /**
+     * Returns the name under which a key is shown in a list of {@code keys}. The name omits the
+     * prefix of the run, unless another key would then have the same name.
+     */
     public static String nameAmong(String key, List<String> keys) {
         String name = withoutRun(key);
         boolean ambiguous =

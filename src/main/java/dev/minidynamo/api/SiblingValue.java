@@ -27,7 +27,8 @@ public record SiblingValue(
     /** Decodes UTF-8; returns null if the bytes are not valid. */
     public static @Nullable String text(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        // The replacement character stands for an invalid byte, or for itself.
+        // Java decodes an invalid byte as the replacement character, but valid text may contain
+        // that character too. Encoding the text again tells the two cases apart.
         boolean valid =
                 text.indexOf('\uFFFD') < 0
                         || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  *
  * <p>A refusal can happen anywhere, also in a library, and can leave that part broken for good.
  * Java's HTTP client, for example, sends no further request. A server that is still starting
- * therefore names the limit and ends at once, and its nodes end with it. Any other process names
- * the limit once and continues, because a running cluster should outlast a short lack of threads.
- * Java prints a warning of its own for each refusal.
+ * therefore prints a message about the limit and ends at once, and its nodes end with it. Any other
+ * process prints the message once and continues, because a running cluster should outlast a short
+ * lack of threads. Java prints a warning of its own for each refusal.
  */
 public final class ThreadLimit {
 
@@ -52,9 +52,10 @@ public final class ThreadLimit {
     }
 
     /**
-     * Responds if a failure or one of its causes is a refusal, which has no type of its own.
+     * Prints the message, or ends the process, if a failure or one of its causes is the refusal of
+     * a thread. A refusal is recognised by its text, because it has no exception type of its own.
      *
-     * @return whether it is one; the caller must then not report it as a bug
+     * @return whether the failure is such a refusal; the caller must then not report it as a bug
      */
     public static boolean noticeIn(@Nullable Throwable failure) {
         for (Throwable e = failure; e != null; e = e.getCause()) {
@@ -69,8 +70,9 @@ public final class ThreadLimit {
     }
 
     /**
-     * Responds if a line that a node has printed is Java's warning of a refusal. Java prints this
-     * warning before anything else can react, and even if Java itself cannot start.
+     * Prints the message, or ends the process, if a line of a node's output is Java's warning about
+     * a refused thread. Java prints this warning before anything else can react, and even if Java
+     * itself cannot start.
      */
     public static void noticeInOutput(String line) {
         if (JAVAS_WARNING.matcher(line).lookingAt()) {
@@ -81,7 +83,8 @@ public final class ThreadLimit {
     /** While one thread ends the process, the lock keeps the others from reporting anything. */
     private static synchronized void respond() {
         if (next == Response.END) {
-            // System.err leaves the writing to another thread, and an orderly exit needs new ones.
+            // Writes directly and halts, because System.err leaves the writing to another thread,
+            // and an orderly exit would need new threads.
             new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(MESSAGE);
             Runtime.getRuntime().halt(FAILED_START);
         } else if (next == Response.NAME) {

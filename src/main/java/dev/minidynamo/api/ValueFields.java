@@ -26,7 +26,10 @@ public record ValueFields(
 
     public static final ValueFields NONE = new ValueFields(null, null, null, null, null);
 
-    /** A longer text takes too much memory while a client parses it. */
+    /**
+     * A longer value is sent as Base64, because as text it would take too much memory while a
+     * client parses it.
+     */
     private static final int MAX_TEXT_BYTES = 1 << 20;
 
     public static ValueFields of(List<Cell.Live> values) {
@@ -50,8 +53,8 @@ public record ValueFields(
     }
 
     /**
-     * Returns a value as text, or null if it is sent as Base64. That includes values with control
-     * characters, for each of which JSON needs six bytes.
+     * Returns a value as text, or null if it has to be sent as Base64. Values with control
+     * characters are sent as Base64 too, because JSON needs six bytes for each such character.
      */
     static @Nullable String plainText(byte[] value) {
         if (value.length > MAX_TEXT_BYTES) {

@@ -15,7 +15,7 @@ public final class VisibleKeyText {
     /**
      * Characters without a shape of their own: separators other than the space, format characters,
      * unassigned and private ones, and the letters and marks that Unicode calls ignorable. The sign
-     * for a space is included, so that it stands only for a space.
+     * ␣ is included too, so that in the result it always stands for a space.
      */
     private static final Pattern INVISIBLE =
             Pattern.compile(
@@ -24,7 +24,10 @@ public final class VisibleKeyText {
 
     private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
 
-    /** A single space between two words can be seen as it is. */
+    /**
+     * Matches a space at either end of a key, or next to another space. A single space between two
+     * words is visible as it is.
+     */
     private static final Pattern HIDDEN_SPACE = Pattern.compile("(?<![^ ]) | (?![^ ])");
 
     private VisibleKeyText() {}
@@ -44,7 +47,10 @@ public final class VisibleKeyText {
         return HIDDEN_SPACE.matcher(numbered).replaceAll("␣");
     }
 
-    /** Returns a replacement for a regular expression, in which a backslash is doubled. */
+    /**
+     * Returns the escaped form of a character, as a replacement for {@code replaceAll}. In such a
+     * replacement, the backslash has to be doubled.
+     */
     private static String number(int codePoint) {
         return "\\\\u{" + Integer.toHexString(codePoint).toUpperCase(Locale.ROOT) + "}";
     }

@@ -34,7 +34,10 @@ public final class AnswerReader {
 
     private static final Pattern CURSOR = Pattern.compile("],\"cursor\":\"([^\"\\\\]+)\"");
 
-    /** Holds the cursor of the longest key, and the names of some unheard members. */
+    /**
+     * How many bytes at the end of a page are searched for its cursor. They are enough for the
+     * cursor of the longest key, and for the names of some members in the field {@code unheard}.
+     */
     private static final int MAX_END_BYTES = 4096;
 
     private final JsonParser parser;
@@ -48,8 +51,9 @@ public final class AnswerReader {
     }
 
     /**
-     * Returns the cursor of a page without parsing its keys, if it follows them as a node writes
-     * it; otherwise null. No key or value can contain this text, because their quotes are escaped.
+     * Returns the cursor of a page without parsing the keys. Returns null unless the cursor
+     * directly follows the keys, as a node writes it. No key or value can match the pattern by
+     * accident, because their quotes are escaped.
      */
     public static @Nullable String cursorAtEnd(byte[] body) {
         int from = Math.max(0, body.length - MAX_END_BYTES);
@@ -59,7 +63,7 @@ public final class AnswerReader {
         return cursor.find() ? cursor.group(1) : null;
     }
 
-    /** Leaves out the keys, versions and values of the results. */
+    /** Parses the answer to a batch, but skips the keys, versions and values in its results. */
     public static @Nullable BatchResponse batch(byte[] body) {
         return read(body, AnswerReader::batch);
     }

@@ -11,17 +11,20 @@ import org.jspecify.annotations.Nullable;
 public record Attempt(Result result, @Nullable ServerAnswer answer, String problem, Timing timing) {
 
     public enum Result {
-        /** A node has carried it out, or has refused it for good. */
+        /** A node has carried out the request, or has refused it for good. */
         ANSWERED,
         /** A node has carried out only some lines of the batch. */
         PARTLY_DONE,
-        /** It has reached a node too late. */
+        /** The request has reached a node after its deadline. */
         LATE,
-        /** A server has refused the size of the batch, or the time of its upload. */
+        /** A server has refused the batch because it is too large, or took too long to upload. */
         TOO_LARGE,
-        /** The cluster cannot carry it out now. */
+        /** The cluster cannot carry out the request now. */
         UNAVAILABLE,
-        /** A write or batch may have reached a node, but at most a proxy has answered. */
+        /**
+         * A write or batch may have reached a node, but there is no answer, or only that of a
+         * proxy.
+         */
         UNANSWERED,
         /** No node has answered, and nothing can have been written. */
         UNREACHABLE
@@ -30,7 +33,8 @@ public record Attempt(Result result, @Nullable ServerAnswer answer, String probl
     /**
      * @param bytes the size of the keys and values
      * @param allowedMillis the time from the start to the deadline
-     * @param openMillis for how much longer it can win against a later write, if it is unanswered
+     * @param openMillis how much longer the write, if it got no answer, could still overwrite a
+     *     later write
      */
     record Timing(long bytes, long allowedMillis, long tookMillis, long openMillis) {
 

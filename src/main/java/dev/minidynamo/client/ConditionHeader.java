@@ -6,7 +6,7 @@ public record ConditionHeader(String name, String value) {
     /** Expects that the key has no value. */
     public static final ConditionHeader IF_ABSENT = new ConditionHeader("If-None-Match", "*");
 
-    /** A blank header is not sent, so the write would lose its condition. */
+    /** Refuses a blank value. A blank header is not sent, so the write would lose its condition. */
     public ConditionHeader {
         if (value.isBlank()) {
             throw new ClientException(

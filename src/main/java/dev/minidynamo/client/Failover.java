@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Repeats the requests of a client as {@link RetryRule} decides, and remembers what they have shown
- * about the servers and the link. Several threads may use it.
+ * Repeats the requests of a client as {@link RetryRule} decides, and remembers which server to ask
+ * first, and how fast the link to the cluster is. Several threads may use it.
  */
 public final class Failover {
 
@@ -27,7 +27,10 @@ public final class Failover {
     /** The server that is asked first; null before the first attempt. */
     private volatile @Nullable Server preferred;
 
-    /** Until a server has answered, the address is probably wrong, so one round is enough. */
+    /**
+     * Whether any server has answered yet. Until one has, the address is probably wrong, so each
+     * server is asked only once.
+     */
     private volatile boolean anyAnswered;
 
     private volatile LinkEstimate link = LinkEstimate.FAST;
@@ -51,7 +54,10 @@ public final class Failover {
         return servers.get().size() > 1;
     }
 
-    /** Limits requests to one round again, because the server that has answered may be no node. */
+    /**
+     * Limits requests to one round of the servers again. Called if the server that has answered may
+     * not be a node.
+     */
     void forgetAnswers() {
         anyAnswered = false;
     }
@@ -108,7 +114,7 @@ public final class Failover {
     /** The attempts for one request or batch. */
     public final class Attempts {
 
-        /** The first one gets the next attempt. */
+        /** The servers in the order in which they are asked; the first gets the next attempt. */
         private final List<Server> inOrder = new ArrayList<>();
 
         private final Map<Server, String> problems = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 final class HttpClientLogFilter implements Filter {
 
-    /** Java forgets a logger, with its filter, that nothing refers to. */
+    /** Keeps the logger alive. Java discards a logger, with its filter, if nothing refers to it. */
     private static final Logger LOGGER = Logger.getLogger("jdk.httpclient.HttpClient");
 
     private static final Pattern CREDENTIALS = Pattern.compile("(?i)(authorization:).*");

@@ -39,7 +39,7 @@ public final class KeyClient {
     private final ReadGaps gaps = new ReadGaps();
     private final ServerCapabilities capabilities;
 
-    /** Creates a client that repeats no request which a server has answered. */
+    /** Creates a client that does not repeat a request once a server has answered it. */
     public KeyClient(ClientRuntime runtime, Supplier<List<Server>> servers, Duration timeout) {
         this(runtime, servers, timeout, 1);
     }
@@ -105,7 +105,8 @@ public final class KeyClient {
         return failover.untilDone(server -> {
             Attempt attempt = attempt(server, Objects.requireNonNull(next.get()), query, condition);
             ServerAnswer answer = attempt.answer();
-            if (answer == null || answer.status() == 413) { // A proxy may refuse the size.
+            if (answer == null || answer.status() == 413) {
+                // A 413 may come from a proxy, so it need not look like the answer of a node.
                 return attempt;
             }
             if (!isOfNode(answer.http())) {
@@ -122,7 +123,8 @@ public final class KeyClient {
             if (!answer.context().isEmpty()) {
                 next.set(line.replacing(answer.context()));
             }
-            // A write that has got its version was in time, however late its failure is reported.
+            // If the write may have been stored, it got its version before the deadline. It was not
+            // late then, even if its failure is reported after the deadline.
             boolean wasInTime = attempt.result() == Attempt.Result.LATE && attempt.mayBeStored();
             return wasInTime ? attempt.as(Attempt.Result.UNAVAILABLE) : attempt;
         });
@@ -170,7 +172,10 @@ public final class KeyClient {
         return Attempt.of(capabilities.inKnownForm(server, forms, get), Attempt.Timing.NONE);
     }
 
-    /** The request for the time also keeps the write away from a node that is paused. */
+    /**
+     * Sends a write with a deadline, and first asks the server for the time if necessary. A paused
+     * node does not answer that question, so the write is not sent to it.
+     */
     private Attempt write(Server server, long bytes, long allowedMillis, WriteDeadlines.Write write)
             throws IOException {
         if (deadlines.needsTime(server)) {
@@ -187,7 +192,10 @@ public final class KeyClient {
         return deadlines.nowMillis();
     }
 
-    /** Returns a sentence if a write that was given up may still win; else an empty text. */
+    /**
+     * Returns a warning if a write that the client gave up may still overwrite a later write, and
+     * otherwise an empty text.
+     */
     public String warning() {
         return deadlines.warning();
     }
@@ -228,10 +236,10 @@ public final class KeyClient {
     }
 
     /**
-     * Sends a batch once, as one of some {@link Failover.Attempts}. Only its sender knows which of
-     * its lines have to be repeated.
+     * Sends a batch once. The caller repeats it by means of {@link Failover.Attempts}, because only
+     * the caller knows which lines have to be repeated.
      *
-     * @param bytes its size, as it was counted for {@link LinkEstimate#hasRoom}
+     * @param bytes the size of the batch, as it was counted for {@link LinkEstimate#hasRoom}
      */
     public Attempt post(Server server, byte[] lines, long bytes, KeyQuery query)
             throws IOException {

@@ -9,8 +9,8 @@ import java.util.concurrent.CancellationException;
 
 /**
  * Follows a key or a page of a list by long polling (P17). It goes on at the next server if one is
- * dead, paused or unavailable. It asks once a second while all servers fail, or if a server does
- * not hold its requests.
+ * dead, paused or unavailable. It asks once a second while all servers fail, or if a server answers
+ * at once instead of waiting for a change.
  */
 public final class KeyWatch {
 
@@ -70,13 +70,17 @@ public final class KeyWatch {
                 last = answer;
                 listener.onState(answer);
             } else {
-                // An older release, or a proxy that drops the condition, answers at once.
+                // Pauses, because the answer comes at once if the server runs an older release, or
+                // if a proxy drops the header If-None-Match.
                 runtime.sleep(Math.max(0, began + MIN_INTERVAL_MILLIS - runtime.monotonicMillis()));
             }
         }
     }
 
-    /** Returns null if the cluster is unavailable. After that, the next read does not wait. */
+    /**
+     * Sends the next read, and returns null if the cluster is unavailable. The read after such a
+     * failure does not wait for a change.
+     */
     private @Nullable ServerAnswer next() {
         ServerAnswer known = last;
         ServerAnswer answer;

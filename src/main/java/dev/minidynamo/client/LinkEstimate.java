@@ -4,13 +4,15 @@ package dev.minidynamo.client;
  * What a client has learned about its link to the cluster. It gives the size of the next batch, and
  * the time until the next deadline.
  *
- * <p>Example: 450 KB take 14 s, and come too late. The link carries 32 KB a second, so the next
- * batches have 96 KB, and a single value of 450 KB gets 28 s.
+ * <p>Example: a batch of 450 KB takes 14 s, and misses its deadline. So the link carries 32 KB a
+ * second. The next batches then have 96 KB, which should take 3 s, and a single value of 450 KB
+ * gets a deadline of 28 s.
  *
- * @param bytesPerSecond includes the time that the nodes take
+ * @param bytesPerSecond the measured rate, which includes the time that the nodes take
  * @param minAllowedMillis the time until the deadline of a small write
- * @param windowBytes limits batches after a missing answer, whose cause may be their size
- * @param maxBytes limits batches after a proxy has refused one
+ * @param windowBytes limits the size of batches after a batch got no answer, because its size may
+ *     have been the cause
+ * @param maxBytes limits the size of batches after a proxy has refused a batch as too large
  */
 public record LinkEstimate(
         long bytesPerSecond, long minAllowedMillis, long windowBytes, long maxBytes) {
@@ -21,15 +23,16 @@ public record LinkEstimate(
      */
     static final long WRITE_MILLIS = 2_500;
 
-    /** A node waits a minute for a body. */
+    /** A longer time is useless, because a node waits only a minute for the body of a request. */
     private static final long MAX_ALLOWED_MILLIS = 60_000 + WRITE_MILLIS;
 
     /**
-     * Longer than a node waits for its replicas, so that slow replicas do not keep batches small.
+     * The time that one batch should take. It is longer than a node waits for its replicas, so that
+     * slow replicas do not keep batches small.
      */
     private static final long SECONDS_PER_BATCH = 3;
 
-    /** If a request takes longer than at this rate, the cause is not its size. */
+    /** The lowest rate that is assumed. If a request is even slower, its size is not the cause. */
     private static final long MIN_BYTES_PER_SECOND = 1_000;
 
     private static final long UNLIMITED = Integer.MAX_VALUE;
@@ -38,14 +41,17 @@ public record LinkEstimate(
             new LinkEstimate(UNLIMITED, WRITE_MILLIS, UNLIMITED, UNLIMITED);
 
     /**
-     * Whether a batch takes one more line. The last may exceed the rate, so that batches can grow.
+     * Whether a batch has room for one more line. With its last line, a batch may exceed the size
+     * that the measured rate allows, so that batches can grow.
      */
     public boolean hasRoom(long batchBytes, long lineBytes) {
         return Math.max(batchBytes, lineBytes) <= bytesPerSecond * SECONDS_PER_BATCH
                 && batchBytes + lineBytes <= Math.min(windowBytes, maxBytes);
     }
 
-    /** Returns the time until the deadline of a write, which is twice what it should need. */
+    /**
+     * Returns the time until the deadline of a write: twice the time that the write should take.
+     */
     long allowedMillis(long bytes) {
         return Math.max(
                 minAllowedMillis, Math.min(2_000 * bytes / bytesPerSecond, MAX_ALLOWED_MILLIS));
@@ -78,7 +84,7 @@ public record LinkEstimate(
                                     Math.max(timeoutMillis, 2 * WRITE_MILLIS)),
                             windowBytes,
                             maxBytes);
-            // The upload may have been far from its end.
+            // The real rate may be much lower, because the upload may have been far from complete.
             case UNANSWERED ->
                     new LinkEstimate(
                             lowered(timing, rate / 4),

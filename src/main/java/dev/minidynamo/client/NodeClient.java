@@ -54,7 +54,10 @@ public final class NodeClient implements ClientRuntime {
     private final @Nullable String secret;
     private final @Nullable String apiToken;
 
-    /** Where each server on localhost has last answered, because a refusal is slow on Windows. */
+    /**
+     * For each server on localhost, the URL (IPv4 or IPv6) at which it last answered. That URL is
+     * tried first, because a refused connection takes long on Windows.
+     */
     private final Map<String, String> urlsThatAnswered = new ConcurrentHashMap<>();
 
     public NodeClient(
@@ -155,7 +158,10 @@ public final class NodeClient implements ClientRuntime {
             return status >= 200 && status < 300;
         }
 
-        /** A dashboard answers 502 if its node has ended during a write. */
+        /**
+         * Whether the status says that the cluster is unavailable. This includes 502, which a
+         * dashboard answers if its node has ended during a write.
+         */
         public boolean isUnavailable() {
             return status == 502 || status == 503 || status == 504;
         }
@@ -223,7 +229,8 @@ public final class NodeClient implements ClientRuntime {
                 urlsThatAnswered.put(url, second);
                 return response;
             } catch (IOException alsoThere) {
-                // A second refusal may only say that this system lacks IPv6.
+                // If the second address refuses too, the first failure is reported, because the
+                // second may only mean that this system lacks IPv6.
                 throw isRefused(alsoThere) ? failure : alsoThere;
             }
         }

@@ -4,8 +4,8 @@ package dev.minidynamo.client;
  * Decides what follows an attempt, for single requests, lists and batches alike.
  *
  * <p>A round asks one server after the other, until a node answers. If none does, or the cluster is
- * unavailable, the round has failed. An attempt that only lacked time, or was too large, is
- * repeated without counting.
+ * unavailable, the round has failed. If an attempt has failed only because it had too little time,
+ * or was too large, it is repeated and does not count as a failure.
  */
 record RetryRule(int servers, int maxRounds, long timeoutMillis) {
 
@@ -19,7 +19,8 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
     }
 
     /**
-     * @param servers those that have not answered in the current round
+     * @param rounds the number of rounds that have failed
+     * @param servers the number of servers that have not answered in the current round
      */
     record Failures(int rounds, int servers) {
 
@@ -27,8 +28,9 @@ record RetryRule(int servers, int maxRounds, long timeoutMillis) {
     }
 
     /**
-     * @param waitMillis also applies before giving up, so that no attempt wins afterwards (P6)
-     * @param link has the size and the time for the next attempt
+     * @param waitMillis the pause before the next step. The client also waits before it gives up,
+     *     so that an unanswered attempt cannot overwrite a later write (P6)
+     * @param link the new estimate, which determines the size and the deadline of the next attempt
      */
     record Decision(Step step, long waitMillis, LinkEstimate link, Failures failures) {}
 

@@ -31,7 +31,7 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
     /** About five lines of a terminal. */
     private static final int MAX_REASON_CHARS = 400;
 
-    /** A proxy refuses with a page of HTML. */
+    /** Finds the reason in a proxy's refusal, which is an HTML page. */
     private static final Pattern PAGE_TITLE = Pattern.compile("<title>([^<]+)</title>");
 
     public ServerAnswer(Server server, NodeClient.Response http) {
@@ -50,7 +50,10 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
         return http.header(name);
     }
 
-    /** Whether a dashboard has answered. The responses for keys do not show this. */
+    /**
+     * Whether the answer comes from a dashboard. This cannot be seen in the responses for keys,
+     * which lack the {@link ServerHeader}.
+     */
     public boolean isOfDashboard() {
         String kind = header(ServerHeader.NAME);
         return kind == null
@@ -117,7 +120,10 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                 ClientException.Kind.UNREACHABLE, server.name() + " is not a Mini Dynamo node");
     }
 
-    /** Returns this error as the outcome of a write of which an attempt may have been stored. */
+    /**
+     * Returns this error with the outcome {@code indeterminate}, for a write that one of its
+     * attempts may have stored.
+     */
     ServerAnswer asIndeterminate(boolean byEarlierAttempt) {
         ObjectNode problem =
                 json() instanceof ObjectNode given ? given : JsonMapping.MAPPER.createObjectNode();

@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ServerCapabilities {
 
-    /** With these, a proxy answers {@code OPTIONS} itself. */
+    /**
+     * The statuses which show that a proxy has answered {@code OPTIONS} itself, instead of passing
+     * it on.
+     */
     private static final Set<Integer> OPTIONS_NOT_PASSED_ON = Set.of(204, 403, 405, 501);
 
     /** A batch that changes nothing. With a deadline, its answer has the cluster's time. */
@@ -88,7 +91,8 @@ public final class ServerCapabilities {
     }
 
     /**
-     * The answer also has the {@link KeyApiDescription}, unless a proxy keeps {@code OPTIONS} away.
+     * Asks a server for the cluster's time. The answer also has the {@link KeyApiDescription},
+     * unless a proxy does not pass {@code OPTIONS} on.
      */
     Attempt askForTime(Server server) throws IOException {
         NodeClient.Response answer = null;
@@ -139,7 +143,8 @@ public final class ServerCapabilities {
     }
 
     /**
-     * Leaves out the parameter {@code complete} if a server refuses the request only because of it.
+     * Sends a request. If the server refuses it only because it does not know the parameter {@code
+     * complete}, sends it again without this parameter.
      */
     Attempt completeIfKnown(Server server, KeyQuery query, QuerySender sender) throws IOException {
         Attempt first =
@@ -165,8 +170,8 @@ public final class ServerCapabilities {
     }
 
     /**
-     * Sends the first of some paths, which go from the newest form of a request to the oldest. If
-     * the server refuses it and runs an older release, sends the next.
+     * Sends a request in a form that the server knows. {@code paths} has the forms, from the newest
+     * to the oldest. If the server refuses a form and runs an older release, the next form is sent.
      */
     ServerAnswer inKnownForm(Server server, List<String> paths, Form form) throws IOException {
         ServerAnswer answer = new ServerAnswer(server, form.send(paths.getFirst()));
@@ -186,14 +191,18 @@ public final class ServerCapabilities {
         return lacksBatches.contains(server);
     }
 
-    /** Every old dashboard sends this policy for its pages, and no node does. */
+    /**
+     * Recognises a dashboard of an older release by its content security policy. Every such
+     * dashboard sends this policy for its pages, and no node does.
+     */
     static boolean isDashboard(NodeClient.Response response) {
         String policy = response.header("Content-Security-Policy");
         return policy != null && policy.startsWith("default-src 'none'; script-src 'self'");
     }
 
     /**
-     * Only these words distinguish the 400 with which a release before 1.3.0 refuses a condition.
+     * Whether a release before 1.3.0 has refused the condition of a write. Only the text
+     * distinguishes this refusal from other answers with the status 400.
      */
     static boolean lacksConditions(NodeClient.Response response) {
         return response.status() == 400

@@ -35,7 +35,10 @@ import javax.net.ssl.TrustManager;
  */
 public final class TimeLimitedHttpClient {
 
-    /** The clients of this process. Java ends an unreferenced one, so they are held weakly. */
+    /**
+     * The clients of this process. They are held weakly, so that Java can still shut down a client
+     * that is no longer used.
+     */
     private static final Set<HttpClient> CLIENTS =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -80,7 +83,10 @@ public final class TimeLimitedHttpClient {
                 .connectTimeout(connectTimeout);
     }
 
-    /** Without a context, the builder would load the trusted certificates. */
+    /**
+     * Returns an empty SSL context for the client without TLS. If it got no context, the builder
+     * would load the trusted certificates, which takes time.
+     */
     private static SSLContext unusedContext() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -109,7 +115,8 @@ public final class TimeLimitedHttpClient {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            // Callers would take a client that lacks a thread for a server that is down.
+            // Reports a refused thread here, because callers would mistake this failure for a
+            // server that is down.
             ThreadLimit.noticeIn(cause);
             throw new IOException(cause.getMessage(), cause);
         } catch (TimeoutException e) {

@@ -15,18 +15,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Gives each write a deadline, so that an attempt without an answer cannot win later (P2).
+ * Gives each write a deadline, so that an attempt without an answer cannot overwrite a later write
+ * (P2).
  *
- * <p>Example: a write of a waits in the socket of the paused n1. The client gives up, and waits
- * until the deadline has passed. It then repeats a at n2, and writes b. When n1 resumes, it either
- * rejects a, or has given it a version before the deadline, which loses to b.
+ * <p>Example: a write of the value A waits in the socket of n1, which is paused. The client gives
+ * up, and waits until the deadline has passed. It then repeats the write of A at n2, and afterwards
+ * writes the value B to the same key. When n1 resumes, it rejects A, unless it had already given A
+ * a version before the deadline. Such a version is older than that of B, so B wins in both cases.
  *
  * <p>The client's wall clock may be wrong. So a deadline is counted from the time that the server
  * has reported last, by the monotonic clock. Several threads may use this class.
  */
 final class WriteDeadlines {
 
-    /** An older report is renewed, because a computer's monotonic clock stops while it sleeps. */
+    /**
+     * After this time, a server is asked for the time again, because the monotonic clock of this
+     * computer stops while the computer sleeps.
+     */
     private static final long MAX_REPORT_AGE_MILLIS = 10_000;
 
     /** Sends a write with these additional headers. */
@@ -47,10 +52,16 @@ final class WriteDeadlines {
     /** The servers that have left the last write without an answer, and may be paused. */
     private final Set<Server> silent = ConcurrentHashMap.newKeySet();
 
-    /** The servers of older releases, and the proxies that have such a node behind them. */
+    /**
+     * The servers that ignore deadlines: nodes of older releases, and proxies in front of such
+     * nodes.
+     */
     private final Set<Server> ignoring = ConcurrentHashMap.newKeySet();
 
-    /** The names of those of these at which an attempt was given up. */
+    /**
+     * The names of the servers that ignore deadlines and have left a write unanswered. They may
+     * still carry out that write.
+     */
     private final Set<String> mayStillWrite = new ConcurrentSkipListSet<>();
 
     WriteDeadlines(ClientRuntime runtime) {
@@ -65,7 +76,10 @@ final class WriteDeadlines {
                 || runtime.monotonicMillis() - report.receivedMillis > MAX_REPORT_AGE_MILLIS;
     }
 
-    /** Records an answer that has the time unless it comes from an older release. */
+    /**
+     * Records the cluster's time from an answer. An answer without the time comes from an older
+     * release, which ignores deadlines.
+     */
     void record(Server server, NodeClient.Response answer) {
         Long millis = timeIn(answer);
         if (millis == null) {
@@ -148,7 +162,10 @@ final class WriteDeadlines {
                 || failure.getCause() instanceof HttpConnectTimeoutException;
     }
 
-    /** Whether a proxy has answered for a node, which may have got the request. */
+    /**
+     * Whether this error comes from a proxy. The node behind the proxy may still have received the
+     * request.
+     */
     private static boolean isOfProxy(NodeClient.Response answer) {
         boolean json = String.valueOf(answer.header("Content-Type")).contains("json");
         return answer.status() == 502
@@ -156,7 +173,10 @@ final class WriteDeadlines {
                 || (answer.status() >= 500 && !json);
     }
 
-    /** Returns a sentence about the attempts that may still win, or an empty text. */
+    /**
+     * Returns a warning about the unanswered writes that may still overwrite later writes, or an
+     * empty text.
+     */
     String warning() {
         return mayStillWrite.isEmpty()
                 ? ""

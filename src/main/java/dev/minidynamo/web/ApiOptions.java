@@ -44,7 +44,8 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
         private static final int MAX_CONNECTIONS = 8192;
 
         /**
-         * Returns how many clients may wait. A quarter of the connections is left to all others.
+         * Returns how many clients may wait for a change at the same time. A quarter of the
+         * connections is left for all other requests.
          */
         public int maxWaiting() {
             return Math.min(maxConnections, maxByOpenFiles()) * 3 / 4;
@@ -106,8 +107,8 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
     /**
      * The access control.
      *
-     * @param secrets those that are accepted from operators and other nodes; none are needed if
-     *     there are none
+     * @param secrets the secrets that are accepted from operators and other nodes; if the list is
+     *     empty, no secret is required
      * @param hosts additional host names of the node, besides those of the cluster
      * @param origins the origins whose pages may use {@code /kv}
      */

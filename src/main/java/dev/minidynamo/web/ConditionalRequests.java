@@ -51,7 +51,7 @@ public final class ConditionalRequests {
      * its second began. If a client sends this date, the answer is always that the value has
      * changed. Once the second has passed on every clock, the value has the date at which its
      * second ended. Only this date can get the answer "not changed". For example, a value written
-     * at 10.3 has the date 10 until 12, and then 11.
+     * at second 10.3 has the date 10 until second 12, and the date 11 from then on.
      */
     public static long lastModifiedMillis(long writtenMillis, long nowMillis) {
         long end = startOfSecond(writtenMillis) + SECOND_MILLIS;
@@ -60,7 +60,10 @@ public final class ConditionalRequests {
                 : Math.min(end - SECOND_MILLIS, startOfSecond(nowMillis));
     }
 
-    /** Whether a read has an {@code If-Match} that is false for the tag of its value or page. */
+    /**
+     * Whether a read has an {@code If-Match} header that does not match the tag of its value or
+     * page.
+     */
     public static boolean expectsOtherTag(HttpFields headers, String tag) {
         return headers.contains(HttpHeader.IF_MATCH)
                 && !EntityTags.of(headers, HttpHeader.IF_MATCH).includesStrongly(tag);
@@ -75,7 +78,10 @@ public final class ConditionalRequests {
         return EntityTags.of(headers, HttpHeader.IF_NONE_MATCH);
     }
 
-    /** Returns the test whether a client has the answer with a tag; null stands for 404. */
+    /**
+     * Returns a predicate that says whether the client already has the answer with a given tag. The
+     * tag null stands for the answer 404.
+     */
     public static Predicate<@Nullable String> knownAnswers(HttpFields headers) {
         EntityTags known = knownTags(headers);
         if (!known.isEmpty()) {
@@ -92,8 +98,9 @@ public final class ConditionalRequests {
 
     /**
      * Whether a client that sends a date and no tag has seen the current {@code Last-Modified} date
-     * of a value. While that date is not final, the client may lack a second write of the same
-     * second. The date then advances within two seconds, which ends the wait.
+     * of a value. While that date is not final (see {@link #lastModifiedMillis}), the client may
+     * have missed another write in the same second. In that case the date advances within two
+     * seconds, which ends the client's long poll.
      */
     public static boolean knowsDate(HttpFields headers, long writtenMillis, long nowMillis) {
         return knownTags(headers).isEmpty()
@@ -119,7 +126,7 @@ public final class ConditionalRequests {
      */
     public static @Nullable WriteCondition conditionOfWrite(HttpFields headers) {
         boolean expectsValue = headers.contains(HttpHeader.IF_MATCH);
-        // Beside If-Match, the date is ignored (RFC 9110, §13.1.4).
+        // If the request has If-Match, If-Unmodified-Since is ignored (RFC 9110, §13.1.4).
         if (!expectsValue && headers.contains(HttpHeader.IF_UNMODIFIED_SINCE)) {
             throw ProblemException.badRequest(
                     "a write cannot have a date as its condition (If-Unmodified-Since), because a"

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * <p>A proxy that compresses a response marks its tag, and many do not remove the mark from
  * requests. For the tag {@code 7-n1-3f}, nginx sends {@code W/"7-n1-3f"}, Apache {@code
  * "7-n1-3f-gzip"}, and Jetty {@code "7-n1-3f--gzip"}. So a tag counts wherever it stands between
- * characters that are neither letters nor digits. No such mark has a comma.
+ * characters that are neither letters nor digits. None of these marks contains a comma, so they do
+ * not disturb the splitting of the header into tags.
  */
 record EntityTags(List<String> sent) {
 

@@ -20,7 +20,10 @@ public final class HostAndOriginCheck {
 
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** Saves the regular expressions for most requests. */
+    /**
+     * The last {@code Host} header that was allowed. Most requests repeat it, and so skip the
+     * regular expressions.
+     */
     private volatile String lastAllowed = "localhost";
 
     public HostAndOriginCheck(Collection<String> names) {

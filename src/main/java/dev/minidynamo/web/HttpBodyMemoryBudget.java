@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The memory that the bodies of concurrent requests, or of responses, may use together. */
 public final class HttpBodyMemoryBudget {
 
-    /** The size of a body that fits into the memory that is planned for each connection. */
+    /** A body up to this size fits into the memory that is set aside for each connection anyway. */
     public static final int SMALL_BODY_BYTES = 16 * 1024;
 
     private final long maxBytes;

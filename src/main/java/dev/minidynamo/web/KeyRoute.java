@@ -41,7 +41,10 @@ public final class KeyRoute {
                     "complete",
                     "wait");
 
-    /** A delete and a batch have no parameter that these lists lack. */
+    /**
+     * The parameters of all requests. Those of a delete and of a batch are all contained in these
+     * three lists.
+     */
     private static final List<String> ALL_PARAMETERS =
             Stream.of(PUT_PARAMETERS, GET_PARAMETERS, LIST_PARAMETERS)
                     .flatMap(List::stream)
@@ -67,7 +70,10 @@ public final class KeyRoute {
         return request.method().equals("POST") && isForManyKeys(request);
     }
 
-    /** Throws a {@link ProblemException} if {@code /kv} lacks a method. Its case counts. */
+    /**
+     * Throws a {@link ProblemException} if {@code /kv} does not support the method of a request.
+     * Methods are case-sensitive.
+     */
     public static void checkMethod(RawRequest request) {
         String method = request.method();
         if (!METHODS.contains(method) && !isBatch(request)) {
@@ -115,7 +121,10 @@ public final class KeyRoute {
         }
     }
 
-    /** Returns the time that a node may take; the default if it refuses the query at once. */
+    /**
+     * Returns the time that a node may take for a request. Returns the default if the query is
+     * invalid, because the node then refuses the request at once.
+     */
     public static long timeoutMillis(RawRequest request) {
         try {
             return request.query()

@@ -22,10 +22,17 @@ import java.util.regex.Pattern;
  */
 public final class QueryParameters {
 
-    /** An operation holds one of the node's limited permits until it ends. */
+    /**
+     * The timeout is limited, because an operation holds one of the node's limited permits until it
+     * ends.
+     */
     private static final int MAX_TIMEOUT_MILLIS = CoordinatorOptions.MAX_TIMEOUT_MILLIS;
 
-    /** Names for a condition in Consul, etcd, CouchDB and Redis, and other likely guesses. */
+    /**
+     * The parameters with which Consul, etcd, CouchDB and Redis express a condition, and other
+     * names that a user may guess. The error for such a parameter explains the headers for
+     * conditions.
+     */
     private static final Pattern CONDITION =
             Pattern.compile("(?i)cas|prev(Value|Index|Exist)|rev|nx|xx|etag|version|if.*");
 
@@ -98,7 +105,10 @@ public final class QueryParameters {
         return false;
     }
 
-    /** Returns {@code r} or {@code w} for a refusal, which comes before the query is checked. */
+    /**
+     * Returns the parameter {@code r} or {@code w} without validating the query. It is used in a
+     * refusal that is sent before the query is validated.
+     */
     public int uncheckedQuorum(String name, int defaultValue) {
         for (String parameter : sent) {
             if (parameter.startsWith(name) && QUORUM.matcher(parameter).matches()) {

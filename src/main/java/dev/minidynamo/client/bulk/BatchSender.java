@@ -33,13 +33,19 @@ import java.util.Objects;
  */
 final class BatchSender {
 
-    /** Takes a node a tenth of a second, so that little is repeated after a failure. */
+    /**
+     * A node needs about a tenth of a second for this many lines, so little work is repeated after
+     * a failure.
+     */
     static final int LINES_PER_BATCH = 2_000;
 
     /** With this size, lines stay within the limit of a batch however they are escaped. */
     static final int BYTES_PER_BATCH = KeyLimits.MAX_BATCH_BYTES / 8;
 
-    /** About what the names and quotes of a line take, which is most of a short one. */
+    /**
+     * The approximate size of the field names and quotes in a line. They make up most of a short
+     * line.
+     */
     private static final int JSON_BYTES_PER_LINE = 30;
 
     private final KeyClient client;
@@ -81,9 +87,9 @@ final class BatchSender {
     }
 
     /**
-     * Sends requests, of which those for one key take effect in their order, and returns their
-     * results without values. If a request fails for good, the first result that is no success has
-     * the reason. Of the later requests, some may have been carried out.
+     * Sends requests, and returns their results without values. Requests for the same key take
+     * effect in their order. If a request fails for good, the first unsuccessful result has the
+     * reason, and some of the later requests may have been carried out.
      */
     List<LineResult> send(List<KeyLine> requests) {
         askForSupport();
@@ -98,7 +104,10 @@ final class BatchSender {
         private final List<KeyLine> requests;
         private final LineResult[] results;
 
-        /** The first request that must not be repeated; the number of requests if there is none. */
+        /**
+         * The index of the first request that has failed for good; the number of requests if there
+         * is none.
+         */
         private int firstFinalFailure;
 
         /** The last line for which a node has refused a whole batch; -1 if there is none. */
@@ -111,7 +120,10 @@ final class BatchSender {
             Arrays.fill(results, LineResult.NOT_ATTEMPTED);
         }
 
-        /** Sends batches of the lines that are still open, for as long as that is worthwhile. */
+        /**
+         * Sends the lines that have not succeeded yet, until all are done, one has failed for good,
+         * or the client gives up.
+         */
         void run() {
             Failover.Attempts attempts = client.failover().newAttempts();
             for (List<Integer> batch = nextBatch(0);
@@ -161,7 +173,10 @@ final class BatchSender {
             return batch.stream().mapToLong(this::bytesOf).sum();
         }
 
-        /** A repetition replaces what a failed write of a cart may have stored. */
+        /**
+         * Returns the request to send. If an earlier write of a cart has failed, the request gets
+         * that write's context, so that it replaces what that write may have stored.
+         */
         private KeyLine request(int index) {
             String context = results[index].context();
             return context.isEmpty() ? requests.get(index) : requests.get(index).replacing(context);
@@ -210,7 +225,8 @@ final class BatchSender {
                         ? attempt
                         : attempt.as(Attempt.Result.UNAVAILABLE);
             } else if (invalidLine != null && invalidLine >= 1 && invalidLine <= open.size()) {
-                // As a single request, it gets the same refusal without the line of the batch.
+                // This line is sent next as a single request. It then gets the same refusal, but
+                // without a line number of the batch in the message.
                 invalid = open.get(invalidLine - 1);
             } else if (answer.status() == 413 || answer.status() == 408) {
                 return attempt.as(Attempt.Result.TOO_LARGE);
@@ -242,7 +258,10 @@ final class BatchSender {
 
         private record Single(int index, LineResult result) {}
 
-        /** The client repeats each request itself, so each failure is final. */
+        /**
+         * Sends each line as a single request. The {@link KeyClient} repeats such requests itself,
+         * so each failure is final.
+         */
         private void sendSingly(List<Integer> open) {
             try (OrderedExecutor<Single> singles =
                     new OrderedExecutor<>(

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 public final class KeyDeletion {
 
     /**
-     * The keys that a user is asked about.
+     * The number of keys with the prefix, which a user is shown before confirming their deletion.
      *
      * @param newestMillis the time at which the newest of them was written
      */
@@ -88,7 +88,10 @@ public final class KeyDeletion {
         return new Result(deleted, kept);
     }
 
-    /** The delete of a cart needs the context of a read. */
+    /**
+     * Deletes keys. Keys that may be carts are read first, because the delete of a cart needs the
+     * context of a read.
+     */
     private void delete(List<byte[]> keys) {
         List<KeyLine> deletes = new ArrayList<>();
         List<KeyLine> reads = new ArrayList<>();

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  */
 public final class KeyImport {
 
-    /** The numbers of entries by what has become of them. */
+    /** The number of entries with each result. */
     public record Counts(long stored, long expired, long alreadyThere, long repeated) {
 
         public static final Counts NONE = new Counts(0, 0, 0, 0);
@@ -55,7 +55,7 @@ public final class KeyImport {
         STORED,
         EXPIRED,
         ALREADY_THERE,
-        /** An earlier entry has been counted for its key. */
+        /** An earlier entry has the same key, and has been counted already. */
         REPEATED,
         /** A write has failed, and may still take effect. */
         UNKNOWN,
@@ -127,14 +127,16 @@ public final class KeyImport {
     // ---- storing one part
 
     /**
-     * Splits a part where a key is read again, which has to find what its earlier entry has stored.
+     * Stores a part. If a key that is read before it is written occurs a second time, the part is
+     * split there, because the second read has to find what the earlier entry has stored.
      */
     private void storeInOrder(List<PartReader.Numbered> entries) {
         List<Entry> part = new ArrayList<>();
         Set<Key> keysToRead = new HashSet<>();
         for (PartReader.Numbered entry : entries) {
             byte[] key = entry.request().key();
-            // The first question about carts also brings the cluster's time, which store needs.
+            // mayBeCart comes first, because its first call also fetches the cluster's time, which
+            // store() needs.
             boolean isRead = sender.mayBeCart(key) || onlyMissing;
             if (isRead && !keysToRead.add(Key.of(key))) {
                 store(part);
@@ -149,7 +151,8 @@ public final class KeyImport {
     }
 
     private void store(List<Entry> part) {
-        // Either time can be ahead. If both are behind, the nodes skip what has expired.
+        // Uses the earlier of the local time and the cluster's time, because either may be ahead.
+        // If both are behind, the nodes themselves skip the values that have expired.
         long nowMillis = Math.min(client.runtime().wallMillis(), client.nowMillis());
         for (Entry entry : part) {
             entry.request = entry.request.aliveAt(nowMillis);
@@ -247,8 +250,9 @@ public final class KeyImport {
     }
 
     /**
-     * Finds such a key afterwards if the server has not named its prefixes. Only the answer for a
-     * cart has a context.
+     * Checks, after the write, that each key with several values has kept all of them. This is
+     * needed if the server has not said which prefixes are those of carts. A cart is recognised by
+     * the context in the answer to a read.
      */
     private void checkThatAllValuesAreKept(List<Entry> part) {
         read(

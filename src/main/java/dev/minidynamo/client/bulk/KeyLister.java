@@ -22,14 +22,21 @@ public final class KeyLister {
     private static final int MIN_PAGE_KEYS = 100;
 
     /**
-     * A page whose values are smaller than this together has hardly ended because of their size.
+     * If the values of a page total less than this, their size is unlikely to have ended the page
+     * early.
      */
     private static final long SMALL_VALUES_BYTES = 256 << 10;
 
-    /** The next page is requested while a page is parsed and processed, unless it exceeds this. */
+    /**
+     * The next page is requested while the current page is parsed and processed, unless the current
+     * page is larger than this.
+     */
     private static final long MAX_BYTES_TO_READ_AHEAD = 4 << 20;
 
-    /** One page is parsed at a time in this process, because that takes several times its size. */
+    /**
+     * This process parses only one page at a time, because parsing needs several times the page's
+     * size in memory.
+     */
     private static final Object PARSING = new Object();
 
     private final KeyClient client;
@@ -58,8 +65,8 @@ public final class KeyLister {
                         ahead == null
                                 ? request(prefix, cursor, limit)
                                 : OrderedExecutor.resultOf(ahead);
-                // The keys of this page are not counted yet, so the next one assumes that it is
-                // full.
+                // This page has not been parsed yet, so the limit for the next page assumes that
+                // this page is full.
                 limit = (int) Math.min(left - limit, wanted);
                 ahead = limit > 0 ? readAhead(prefix, answer, limit) : null;
                 KeyPage page = parse(answer);
@@ -79,8 +86,10 @@ public final class KeyLister {
     }
 
     /**
-     * Long pages need few round trips. But if large values end a page early, the nodes have listed
-     * the keys beyond it in vain. A page that is short because of deletes is no reason to shrink.
+     * Returns how many keys to request for the next page. Long pages need fewer round trips. But if
+     * large values end a page early, the nodes have listed the remaining keys in vain, so fewer
+     * keys are requested then. A page that is short only because of deleted keys does not lower the
+     * number.
      */
     private static int keysWantedAfter(KeyPage page) {
         long bytes = page.keys().stream().mapToLong(KeyPage.Entry::valueBytes).sum();
@@ -89,7 +98,10 @@ public final class KeyLister {
                 : Math.clamp(10L * page.keys().size(), MIN_PAGE_KEYS, KeyLimits.MAX_PAGE_KEYS);
     }
 
-    /** Requests the page that follows an answer; returns null if that has to wait. */
+    /**
+     * Requests the next page in the background. Returns null if the current page is too large, or
+     * if its cursor cannot be found without parsing it.
+     */
     private @Nullable Future<ServerAnswer> readAhead(
             byte[] prefix, ServerAnswer answer, int limit) {
         byte[] body = answer.http().bytes();

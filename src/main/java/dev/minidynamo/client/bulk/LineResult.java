@@ -27,7 +27,10 @@ record LineResult(RequestOutcome outcome, String context, @Nullable ClientExcept
         return outcome == RequestOutcome.INDETERMINATE || outcome == RequestOutcome.DISK_FULL;
     }
 
-    /** Returns this result after an earlier attempt, which may have left the write behind. */
+    /**
+     * Combines this result with that of an earlier attempt. If this attempt has failed, the earlier
+     * one may still have stored the write.
+     */
     LineResult after(LineResult earlier) {
         if (succeeded()) {
             return this;

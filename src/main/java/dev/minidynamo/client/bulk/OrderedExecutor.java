@@ -18,10 +18,16 @@ import java.util.function.Consumer;
  */
 final class OrderedExecutor<T> implements AutoCloseable {
 
-    /** Enough concurrent requests to share the syncs of a node, without overloading it. */
+    /**
+     * Enough concurrent requests that a node can sync several writes to disk at once, but not
+     * enough to overload it.
+     */
     private static final int MAX_REQUESTS = 16;
 
-    /** Each value is copied several times on its way, and the heap may have 96 MiB. */
+    /**
+     * The limit is low, because each value is copied several times on its way, and the heap may be
+     * as small as 96 MiB.
+     */
     private static final long MAX_BYTES = 4 << 20;
 
     private record Pending<T>(Future<T> result, long bytes) {}

@@ -15,15 +15,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Cuts the entries of a file into parts. Another thread reads one part ahead, so a silent pipe
- * delays neither the entries that have arrived nor the report of a failure.
+ * Splits the entries of a file into parts. Another thread reads one part ahead. So if the file is a
+ * pipe that sends nothing for a while, the entries that have arrived are still stored, and a
+ * failure is still reported at once.
  */
 final class PartReader {
 
     /** How long entries wait for more input, as from a slow pipe, before they are passed on. */
     private static final long MAX_WAIT_MILLIS = 500;
 
-    /** Beside a larger part, the memory may have no room for a second one. */
+    /**
+     * If a part is larger than this, the next part is not read ahead, because the memory may have
+     * no room for both.
+     */
     private static final long MAX_BYTES_TO_READ_AHEAD = 4L * BatchSender.BYTES_PER_BATCH;
 
     record Numbered(KeyLine request, int line) {}
@@ -67,7 +71,10 @@ final class PartReader {
         }
     }
 
-    /** Waits for the result of {@link #fill}, and passes on what arrives slowly meanwhile. */
+    /**
+     * Waits for the result of {@link #fill}. If the input is slow, passes on the entries that have
+     * arrived meanwhile.
+     */
     private boolean awaitFull(Future<Boolean> reading, Consumer<List<Numbered>> consumer)
             throws ExecutionException, InterruptedException {
         while (true) {

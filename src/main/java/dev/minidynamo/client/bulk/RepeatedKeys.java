@@ -11,12 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Counts the records whose key another record has too. It remembers each key by its 64-bit hash.
+ * Counts the records whose key has already occurred in an earlier record. It remembers each key by
+ * its 64-bit hash.
  */
 public final class RepeatedKeys {
 
     /**
-     * The hashes and lines of this many keys take 24 MiB. Later keys are only compared with them.
+     * The maximum number of keys that are remembered; their hashes and line numbers take 24 MiB.
+     * Later keys are compared with these keys, but are not remembered themselves.
      */
     public static final int MAX_KEYS = 1_500_000;
 
@@ -31,16 +33,20 @@ public final class RepeatedKeys {
     private int size;
     private long count;
 
-    /** The first record that does not count. */
+    /** The line of the first record that loses to another record with the same key. */
     private int firstLine = Integer.MAX_VALUE;
 
     private String firstKey = "";
 
-    /** The last key, while the keys ascend as in an export, so that none can be repeated. */
+    /**
+     * The last key, as long as the keys are in ascending order, as in an export; otherwise null.
+     * Ascending keys cannot repeat, even beyond {@link #MAX_KEYS}.
+     */
     private byte @Nullable [] ascendedTo = {};
 
     /**
-     * @param firstWins whether the first record of a key counts; otherwise the last one does
+     * @param firstWins whether the first of several records with the same key is kept; otherwise
+     *     the last one is kept
      */
     public RepeatedKeys(boolean firstWins) {
         this.firstWins = firstWins;

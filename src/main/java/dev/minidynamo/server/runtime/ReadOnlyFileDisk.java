@@ -38,8 +38,8 @@ public record ReadOnlyFileDisk(Path root) implements Disk {
             return channel.tryLock(FileDisk.LOCKED_BYTE, 1, /* shared= */ true) == null;
         } catch (OverlappingFileLockException heldByThisProcess) {
             return true;
-        // The file system cannot lock files, and no node starts on such a file system.
         } catch (IOException withoutLocks) {
+            // The file system cannot lock files, and no node starts on such a file system.
             return false;
         }
     }

@@ -43,8 +43,10 @@ public final class BufferedRequest extends Request.Wrapper {
     }
 
     /**
-     * Removes what the servlets would handle badly. With compression enabled, Jetty would inflate
-     * an encoded body without a limit. Spring fails on JSON in most charsets but UTF-8.
+     * Removes the parts of headers that the servlets would handle badly. {@code Content-Encoding}
+     * is removed because, with compression enabled, Jetty would inflate the body without a limit. A
+     * charset other than UTF-8 is removed from {@code Accept}, because Spring fails to write JSON
+     * in most other charsets.
      */
     private static HttpFields forServlets(HttpFields sent) {
         String accept = sent.get(HttpHeader.ACCEPT);
@@ -61,7 +63,7 @@ public final class BufferedRequest extends Request.Wrapper {
 
     /**
      * Keeps the servlets from treating a value as anything but bytes. A multipart value would be
-     * parsed as an upload. A compressed one would get an ETag that is not its version, so
+     * parsed as an upload. A compressed response would get an ETag that is not its version, so
      * conditions would fail. Both would also occupy the event loop.
      */
     private static HttpFields forKeys(HttpFields sent) {
@@ -79,8 +81,9 @@ public final class BufferedRequest extends Request.Wrapper {
     }
 
     /**
-     * Gives {@code TRACE} a name that servlets do not know, because they would answer it with the
-     * headers of the request. Spring refuses an unknown method, and lists those of the route.
+     * Returns the method, but renames {@code TRACE} so that the servlets do not recognise it; they
+     * would answer it by echoing the headers of the request. Spring refuses the unknown method, and
+     * lists the methods that the route allows.
      */
     @Override
     public String getMethod() {
@@ -122,7 +125,10 @@ public final class BufferedRequest extends Request.Wrapper {
         setRaw(new RawRequest(raw.method(), path, raw.query(), raw.headers(), raw.body()));
     }
 
-    /** Frees the body, which a client that reads its response slowly would keep in memory. */
+    /**
+     * Frees the body of the request. Otherwise, it would stay in memory for as long as a slow
+     * client takes to read the response.
+     */
     public void release() {
         unread = Content.Chunk.EOF;
         removeAttribute(RawRequest.ATTRIBUTE);

@@ -28,7 +28,10 @@ public final class HttpErrorCounter
     private static final String KEYS = "keys";
     private static final String OTHER = "other";
 
-    /** All counters exist from the start, because Prometheus sees no increase in a new one. */
+    /**
+     * The statuses that have a counter. All counters exist from the start, because Prometheus does
+     * not see the first increase of a counter that has only just appeared.
+     */
     private static final List<String> STATUSES =
             List.of(
                     "400", "401", "403", "405", "408", "409", "412", "413", "414", "431", "500",

@@ -56,7 +56,9 @@ public final class RequestBodyReader implements Invocable.Task {
     public void run() {
         boolean ended;
         try {
-            ensureCapacity(request.getLength()); // refuses an announced body before it is sent
+            // If the announced length is too large, this refuses the request before its body is
+            // sent.
+            ensureCapacity(request.getLength());
             ended = readAvailable();
         } catch (ProblemException problem) {
             cancelDeadline();

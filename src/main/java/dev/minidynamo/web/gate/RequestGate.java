@@ -32,7 +32,10 @@ public abstract class RequestGate extends Handler.Wrapper {
     private static final UriCompliance ANY_KEY =
             UriCompliance.from("*,-FRAGMENT,-USER_INFO,-UTF16_ENCODINGS");
 
-    /** How long the body of a refused request is read; as long as an accepted one may take. */
+    /**
+     * How long the body of a refused request is read and discarded. This is as long as the body of
+     * an accepted request may take.
+     */
     private static final int MAX_DISCARD_SECONDS = 60;
 
     /** Puts this gate before the servlets of a server that has not been started. */
@@ -87,8 +90,9 @@ public abstract class RequestGate extends Handler.Wrapper {
     }
 
     /**
-     * Sends a refusal without waiting, and then discards the rest of the body. Many clients read no
-     * response before they have sent the whole request; they would find the connection closed.
+     * Sends a refusal without waiting, and then discards the rest of the body. Many clients read
+     * the response only after they have sent the whole request. If the body were not read, they
+     * would find the connection closed and never see the refusal.
      */
     protected static void refuse(
             ProblemException problem, Request request, Response response, Callback callback) {
@@ -107,7 +111,8 @@ public abstract class RequestGate extends Handler.Wrapper {
                         && (request.getLength() > 0
                                 || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING));
         if (sendsBody) {
-            // A client that sends without a pause would occupy the thread that waits for sockets.
+            // Reads on another thread, because a client that sends without a pause would otherwise
+            // occupy the thread that waits for sockets.
             request.getComponents().getExecutor().execute(() -> readToEnd(request, callback));
         } else {
             callback.succeeded();
