@@ -16,15 +16,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * The text of a file of records. It fails exactly at the first byte that is not valid, so that the
- * records before it are read, and it limits the size of a record.
+ * Reads the text of a file of records, and limits the size of a record. It fails exactly at the
+ * first byte that is invalid in the charset, so that the records before this byte can still be
+ * read.
  */
 final class FileText extends Reader {
 
-    /** A record may be indented, and parsers read ahead. */
+    /**
+     * The limit is larger than the largest value, because a record may be indented, and parsers
+     * read ahead.
+     */
     private static final int MAX_RECORD_CHARS = KeyLimits.MAX_VALUE_BYTES + (1 << 20);
 
-    /** Replaces invalid bytes. Valid text has it only as the second half of a surrogate pair. */
+    /**
+     * The character by which the decoder replaces invalid bytes. In valid text, it occurs only as
+     * the second half of a surrogate pair.
+     */
     private static final char INVALID = '\uDC00';
 
     private static final int SAMPLE_CHARS = 40;
@@ -97,7 +104,8 @@ final class FileText extends Reader {
     }
 
     /**
-     * Reads up to the first character that depends on the charset, and returns the text around it.
+     * Reads up to the first character outside ASCII, and returns the text around it. Returns an
+     * empty text if there is no such character.
      */
     String sampleBeyondAscii() throws IOException {
         Reader all = new BufferedReader(decoded);

@@ -138,16 +138,20 @@ public final class ImportAdvice {
         return sample.isEmpty() ? "" : ", which gives \"" + sample + "\"";
     }
 
-    /** Whether a solution should be preferred to a likelier one, because it harms fewer records. */
+    /**
+     * Whether a solution should be preferred to a likelier one, because fewer records are lost or
+     * incomplete with it.
+     */
     private static boolean beats(Solution solution, Solution likelier, ImportOptions asked) {
         return mayBeat(solution.result.options(), likelier, asked)
                 && solution.result.harmed() < likelier.result.harmed();
     }
 
     /**
-     * Whether a solution with these options would be preferred if it harmed fewer records.
+     * Whether a solution with these options would be preferred to the likelier one, provided that
+     * fewer records are lost or incomplete with it.
      *
-     * <p>The numbers are comparable only if both solutions take the same parts of the file for
+     * <p>The numbers are comparable only if both solutions treat the same parts of the file as
      * records. A table without a header, for example, accepts every row, and even the fragments
      * that wrong quotes produce. A lower number is also no reason to replace a key that was chosen.
      */

@@ -18,9 +18,9 @@ import java.util.List;
  * <p>An import reads a file of records twice, because a wrong guess about its layout may show only
  * in the last line. This costs time, and input from a pipe has to be copied to a temporary file.
  *
- * @param entries the number of entries, with those that have expired or repeat a key
- * @param keys the number of different keys that it would store
- * @param summary says what the other lines would become
+ * @param entries the number of entries, including those that have expired or repeat a key
+ * @param keys the number of different keys that the import would store
+ * @param summary sentences about the lines that would not become keys
  * @param whole false if only the beginning of the file was available
  */
 public record ImportCheck(
@@ -41,8 +41,8 @@ public record ImportCheck(
     /**
      * Reads all entries.
      *
-     * @param firstWins whether the first record of a key counts
-     * @throws InvalidInputException for the first entry that is not valid, with its place
+     * @param firstWins whether the first of several records with the same key is kept
+     * @throws InvalidInputException for the first entry that is not valid, with its line number
      */
     public static ImportCheck of(
             KeySource file, LineLedger ledger, boolean firstWins, Visitor visitor)

@@ -34,7 +34,10 @@ import java.util.zip.GZIPInputStream;
  */
 public final class ImportFile {
 
-    /** Has the title, the header and the first rows of any usual file. */
+    /**
+     * How much of a file is examined to find its layout. This is enough for the title, the header
+     * and the first rows of any usual file.
+     */
     private static final int HEAD_BYTES = 256 << 10;
 
     /** Enough to rule out most fields that are not unique. */
@@ -95,9 +98,10 @@ public final class ImportFile {
     }
 
     /**
-     * Stops at an error, which a damaged archive throws again after the entries before it. Also
-     * stops after the first line of an export, or at the second line of JSON, because a pipe may
-     * take long to bring more.
+     * Reads the beginning of the file. Stops silently at an error; a damaged archive throws that
+     * error again later, after the entries before it have been read. Also stops after the first
+     * line of an export, or when a second JSON object begins, because a pipe may take long to
+     * deliver more.
      */
     private static byte[] readHead(InputStream in, ImportOptions options) {
         byte[] head = new byte[HEAD_BYTES];
@@ -114,7 +118,7 @@ public final class ImportFile {
                 }
             }
         } catch (IOException e) {
-            // The reader of the entries gets it again.
+            // The error is thrown again when the entries are read.
         }
         return Arrays.copyOf(head, length);
     }
@@ -141,7 +145,9 @@ public final class ImportFile {
     }
 
     /**
-     * Some versions of Java look for a further member of a gzip file only if bytes are available.
+     * Returns a stream that always reports available bytes. A gzip file can consist of several
+     * compressed parts, and some versions of Java look for the next part only if bytes are
+     * available.
      */
     private static InputStream alwaysAvailable(InputStream packed) {
         return new FilterInputStream(packed) {
@@ -168,7 +174,10 @@ public final class ImportFile {
         return !export && layout instanceof TableLayout;
     }
 
-    /** Whether later lines cannot change how the first ones are read. */
+    /**
+     * Whether the file is a plain sequence of records, so that later lines cannot change how the
+     * first lines are read.
+     */
     public boolean isSequence() {
         return export || (layout instanceof JsonLayout json && json.isSequence());
     }
@@ -193,7 +202,10 @@ public final class ImportFile {
         return !export && layout.lacksOnlyKey();
     }
 
-    /** Returns the options, completed by the place of the records if there is only one. */
+    /**
+     * Returns the options, together with the place of the records in the file if only one place is
+     * possible.
+     */
     public ImportOptions withPlaceOfRecords() {
         return lacksOnlyKey()
                 ? ImportQuestion.answersOf(layout.question()).getLast().options()
@@ -205,14 +217,18 @@ public final class ImportFile {
         return ledger;
     }
 
-    /** Throws an {@link ImportQuestion} about what the beginning leaves open, such as the key. */
+    /**
+     * Throws an {@link ImportQuestion} if the beginning of the file and the options leave something
+     * open, such as the key.
+     */
     public void requireSettled() throws IOException {
         ImportQuestion question = export ? null : layout.question();
         if (question == null) {
             return;
         }
         if (fields().stream().anyMatch(name -> name.contains("\uFFFD"))) {
-            // The names may be garbled. Reading past the first such place asks for the charset.
+            // The names may be garbled by a wrong charset. Reading past the first invalid byte then
+            // throws the question about the charset, which has to be answered first.
             var _ =
                     new FileText(new ByteArrayInputStream(head), charset, options)
                             .skip(FileText.ofHead(head, charset).indexOf('\uFFFD') + 1L);
@@ -242,7 +258,7 @@ public final class ImportFile {
                 }
             }
         } catch (InvalidInputException | JacksonIOException | UncheckedIOException e) {
-            // The check reports it, with its place.
+            // The check of the whole file reports this error later, with its line number.
         }
         return records;
     }
@@ -250,7 +266,7 @@ public final class ImportFile {
     /**
      * Returns the entries, which can be read once.
      *
-     * @param chosen selects them by their keys
+     * @param chosen selects the entries by their keys
      * @param maxValueBytes a larger record is invalid; the lines of an export are not checked
      */
     public KeySource entries(Predicate<byte[]> chosen, int maxValueBytes) throws IOException {

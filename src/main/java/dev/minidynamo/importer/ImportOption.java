@@ -2,7 +2,10 @@ package dev.minidynamo.importer;
 
 import java.util.Locale;
 
-/** The options that say how a file of records is read. The command and the page have the same. */
+/**
+ * The options that say how a file of records is read. The command and the dashboard's page offer
+ * the same options.
+ */
 public enum ImportOption {
     HEADER,
     SEPARATOR,

@@ -39,7 +39,7 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
         NONE
     }
 
-    /** Returns these options with other values for one of them; without values, it is not given. */
+    /** Returns these options with new values for one option. An empty list removes the option. */
     public ImportOptions with(ImportOption option, List<String> values) {
         Map<ImportOption, List<String>> changed = new TreeMap<>(given);
         changed.compute(option, (_, _) -> values.isEmpty() ? null : List.copyOf(values));

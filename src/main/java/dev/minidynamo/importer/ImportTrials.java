@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Checks one file with one set of options after the other. */
+/** Checks the same file repeatedly, each time with another set of options. */
 public final class ImportTrials {
 
     /** Opens the file at its beginning. */

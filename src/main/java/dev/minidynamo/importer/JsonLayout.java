@@ -19,26 +19,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where a file of JSON has its records: at its top, in an array, or as the members of an object.
+ * The place of the records in a JSON file: at the top level, in an array, or as the members of an
+ * object.
  */
 final class JsonLayout implements RecordLayout {
 
     /** More answers would not fit into a message. */
     private static final int MAX_ANSWERS = 3;
 
-    /** The array of a layer of GeoJSON. */
+    /** The name of the array that has the records of a GeoJSON layer. */
     private static final String FEATURES = "features";
 
     private final ImportOptions options;
 
-    /** The names at the top of the first object. */
+    /** The names of the top-level fields of the first object. */
     private final Set<String> names = new LinkedHashSet<>();
 
-    /** Those of them whose values are objects. */
+    /** The names of those top-level fields whose values are objects. */
     private final Set<String> objects = new LinkedHashSet<>();
 
     /**
-     * The fields of the first object, under "", and of the first object of each array, by its path.
+     * The field names of the first object in each array, by the path of the array. The empty path
+     * has the field names of the first object of the file.
      */
     private final Map<String, Set<String>> fieldsByPath = new LinkedHashMap<>();
 
@@ -57,7 +59,8 @@ final class JsonLayout implements RecordLayout {
                 alone &= parser.nextToken() == null;
             }
         } catch (JacksonException e) {
-            // The beginning ends within the object, or the reader will report the error.
+            // Either the beginning of the file ends within the object, or the JSON is invalid,
+            // which the reader of the records reports later.
         }
         List<String> withKey = arraysWithKey();
         boolean wrapped =
@@ -72,7 +75,10 @@ final class JsonLayout implements RecordLayout {
     }
 
     /**
-     * @param array the path of the array that has this object
+     * Records the field names of the object that the parser is in, and of the objects and arrays
+     * inside it.
+     *
+     * @param array the path of the array that contains this object
      * @param within the path from the array's element to this object, with a final dot
      */
     private void outline(JsonParser parser, String array, String within) {
@@ -107,7 +113,10 @@ final class JsonLayout implements RecordLayout {
         return JsonLineReader.EXPORT_FIELDS.containsAll(names);
     }
 
-    /** Whether the file has one record after the other, so that no later one changes the layout. */
+    /**
+     * Whether the file has one record after the other at its top level, so that no later record can
+     * change the layout.
+     */
     boolean isSequence() {
         return !alone && path.isEmpty();
     }
@@ -153,7 +162,8 @@ final class JsonLayout implements RecordLayout {
             places.addAll(hasKey("") ? List.of("") : List.of());
             return whichOf(places, options);
         }
-        // The reader reports a record without the key, and what it cannot parse.
+        // There is nothing to ask. The reader of the records reports a record without the key, and
+        // JSON that it cannot parse.
         if (options.has(ImportOption.KEY) && (!alone || hasKey(path) || names.isEmpty())) {
             return null;
         }
@@ -180,7 +190,10 @@ final class JsonLayout implements RecordLayout {
                                 field.startsWith("geometry.") || field.startsWith("properties."));
     }
 
-    /** A layer often has a name of its own, while the user means the property of its features. */
+    /**
+     * Asks what to store of a GeoJSON layer. The layer itself often has a field such as "name",
+     * while the user means the property of the same name in each of its features.
+     */
     private ImportQuestion aboutLayer() {
         ImportOptions features = options.with(ImportOption.ARRAY, FEATURES);
         ImportOptions byProperty =
@@ -235,7 +248,8 @@ final class JsonLayout implements RecordLayout {
     }
 
     /**
-     * Whether the records are the members of an object: they are alike, or nothing else is there.
+     * Whether the records seem to be the members of an object, each under its name. This is assumed
+     * if the members resemble each other, or if the file has no other likely place for records.
      */
     private boolean looksLikeNames() {
         if (options.has(ImportOption.ARRAY)) {

@@ -41,13 +41,16 @@ final class JsonRecords implements RecordReader {
     private final ImportOptions options;
     private final boolean byName;
 
-    /** Whether the user has not chosen the path, so that no other place may have the key. */
+    /**
+     * Whether the path was guessed, and not chosen by the user. If the key's field then also occurs
+     * in another place, the user is asked.
+     */
     private final boolean guessed;
 
     private final LineLedger ledger;
     private final Deque<Level> levels = new ArrayDeque<>();
 
-    /** Whether the value at the top that is being read has had the path. */
+    /** Whether the path has been found in the top-level value that is being read. */
     private boolean found;
 
     private int line = 1;
@@ -115,7 +118,10 @@ final class JsonRecords implements RecordReader {
                 "the object has no %s \"%s\".".formatted(byName ? "object" : "array", path));
     }
 
-    /** Takes the value that begins at this token; returns it if it stands where a record does. */
+    /**
+     * Handles the value that begins at this token. Returns it if it is at the place of the records,
+     * and otherwise returns null.
+     */
     private @Nullable Item enter(JsonToken token) {
         Level parent = levels.peek();
         if (parent == null) {
@@ -146,7 +152,7 @@ final class JsonRecords implements RecordReader {
         return null;
     }
 
-    /** Goes into a value that is no record. */
+    /** Enters a value that is not a record, because it may contain records. */
     private @Nullable Item descend(String at, JsonToken token) {
         found |=
                 at.equals(path)

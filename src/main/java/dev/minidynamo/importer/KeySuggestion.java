@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds a key that keeps every record. The first records show which fields may do, and the whole
- * file decides. The number of the record always does.
+ * Finds a key with which no record is lost. Fields that are unique in the first records are the
+ * candidates, and each candidate is checked against the whole file. If none passes, the number of
+ * the record is the key, which is always unique.
  */
 public final class KeySuggestion {
 
@@ -27,7 +28,7 @@ public final class KeySuggestion {
     /** Bounds the work for a very wide table. */
     private static final int MAX_CANDIDATES = 100;
 
-    /** Each of them can cost a pass over the file. */
+    /** The maximum number of keys that are tried. Each trial can cost a pass over the file. */
     private static final int MAX_TRIALS = 5;
 
     /** A longer text, or one of several lines, is of no use as a key. */
@@ -41,7 +42,8 @@ public final class KeySuggestion {
     private KeySuggestion() {}
 
     /**
-     * Returns the check of options that lack a key, with the best one.
+     * Finds the best key for options that choose none, and returns the result of checking the file
+     * with this key.
      *
      * @throws ImportQuestion if something else has to be settled first
      */
@@ -67,7 +69,8 @@ public final class KeySuggestion {
                 } catch (RepeatedKeyException e) {
                     continue;
                 } catch (InvalidInputException e) {
-                    // The check with numbers shows whether the key is at fault, or the file.
+                    // The check below, with the record's number as the key, shows whether this key
+                    // or the file is at fault.
                 }
                 all = all == null ? trials.check(numbered) : all;
                 if (result != null && result.lost() == all.lost()) {

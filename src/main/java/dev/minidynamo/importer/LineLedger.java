@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts the lines of a file that did not simply become a key, by their reason. In JSON, it counts
- * records.
+ * Counts the lines of a file that did not simply become a key, separately for each reason. For a
+ * JSON file, it counts records instead of lines.
  */
 public final class LineLedger {
 
@@ -25,7 +25,10 @@ public final class LineLedger {
         INVALID("invalid", "invalid records that were skipped"),
         OTHER_ARRAY("inOtherArrays", "objects of other arrays that were left out"),
         NOT_CHOSEN("notChosen", "keys of other folders that were left out"),
-        /** These rows are stored, so they do not add to the sum. */
+        /**
+         * Unlike the lines with other reasons, these rows are stored, so they are already counted
+         * among the keys.
+         */
         FILLED_UP("filledUp", "rows that are too short, and were filled up with empty cells");
 
         private final String field;
@@ -93,8 +96,8 @@ public final class LineLedger {
     }
 
     /**
-     * Returns a {@link #summary} for a page, which says where a header of one line is instead of
-     * counting it.
+     * Returns a {@link #summary} in the form for the dashboard. If the header has one line, this
+     * form says which line it is, instead of counting the lines of the header.
      */
     public List<String> forPage(List<String> summary) {
         Tally header = tallies.get(Reason.HEADER);

@@ -19,7 +19,10 @@ interface RecordLayout {
     /** Returns what has to be settled before the file is read, such as its key; or null. */
     @Nullable ImportQuestion question();
 
-    /** Whether the {@link #question} is only about the key, so that its last answer is no guess. */
+    /**
+     * Whether the {@link #question} is only about the key, so that its likeliest answer involves no
+     * guess about the layout.
+     */
     boolean lacksOnlyKey();
 
     RecordReader open(FileText text, LineLedger ledger);

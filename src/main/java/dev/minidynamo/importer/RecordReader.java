@@ -14,7 +14,7 @@ interface RecordReader {
      * @param name the name under which an object of JSON has the record; null in a table or an
      *     array
      * @param filledUp whether it is a row that had too few cells
-     * @param flaw why it does not fit, although reading can go on; null if it fits
+     * @param flaw why the record is invalid, although reading can go on; null if it is valid
      */
     record Item(
             byte[] json,

@@ -29,7 +29,7 @@ final class RecordSource implements KeySource {
     private final int maxValueBytes;
     private final LineLedger ledger;
 
-    /** What the file calls a field. */
+    /** The word for a field in messages: "column" for a table, and "field" for JSON. */
     private final String noun;
 
     private long entries;

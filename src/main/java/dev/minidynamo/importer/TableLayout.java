@@ -20,19 +20,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The separator and the header of a table.
+ * Finds the separator and the header of a table.
  *
- * <p>If a table is regular and its first row names the key, that row is the header, unless it is a
- * title or a remark above another row that names the key. For other files, the shape of the first
- * rows says which of them can be the header: the first row of the table, or one beside it. The
- * columns of the key only choose among these. If they are somewhere else, or the choice is
- * doubtful, the user is asked.
+ * <p>A table is regular if all its rows have the same number of cells. If the first row of a
+ * regular table has the names of the key's columns, that row is the header, unless it is a title or
+ * a remark above another row with these names.
+ *
+ * <p>In other files, the shape of the first rows determines which rows can be the header: the row
+ * at which the table begins, or the row before or after it. The names of the key's columns only
+ * choose among these rows. If the names are in some other row, or the choice is doubtful, the user
+ * is asked.
  */
 final class TableLayout implements RecordLayout {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
-    /** Excel obeys this first line. */
+    /** A first line such as {@code sep=;}, which declares the separator for Excel. */
     private static final Pattern DECLARED =
             Pattern.compile("\"?sep=(.)\"?[\r\n]", Pattern.CASE_INSENSITIVE);
 
@@ -77,15 +80,19 @@ final class TableLayout implements RecordLayout {
         }
 
         /**
-         * Whether the header is the first row of a regular table. One column is regular with any
-         * separator that it lacks, so only the comma counts there.
+         * Whether the header is the first row of a regular table. A table with one column is
+         * regular with every separator that does not occur in it, so it counts as regular only with
+         * the comma.
          */
         boolean isRegular() {
             return (sample.isGrid() || (sample.regular() && sample.separator() == ','))
                     && sample.rows().getFirst().equals(header);
         }
 
-        /** Whether half of the rows below the header have several cells, without repeating it. */
+        /**
+         * Whether at least half of the rows below the header have several cells, and differ from
+         * the header.
+         */
         boolean hasRowsBelow() {
             List<String> cells = cells();
             List<Row> below = sample.from(line() + 1).rows();
@@ -125,7 +132,10 @@ final class TableLayout implements RecordLayout {
         this.reading = withKey.isEmpty() ? byShape() : withKey.getFirst();
     }
 
-    /** Whether a text is a table, even if its first name begins as JSON or a comment does. */
+    /**
+     * Whether the first line is a header without quotes that has the key's columns. The file is
+     * then a table, even if the first column's name begins like JSON or like a comment.
+     */
     static boolean beginsWithPlainHeader(String head, ImportOptions options) {
         String line = head.lines().findFirst().orElse("");
         return !line.contains("\"")
@@ -152,8 +162,9 @@ final class TableLayout implements RecordLayout {
         if (headers.isEmpty()) {
             return new Reading(sample, null);
         }
-        // The first row of a grid can resemble a remark ("# of staff,town") or a padded title
-        // ("7,oak,"). It is kept if data follows the remark, or if the title looks like data.
+        // The first row of a grid can look like a remark ("# of staff,town") or like a title with
+        // empty cells ("7,oak,"). It is still taken as the header if the row after the apparent
+        // remark looks like data, or if the apparent title itself looks like data.
         Row first = sample.rows().getFirst();
         Row likeliest = headers.getFirst();
         boolean beginsAtTop =
@@ -164,14 +175,18 @@ final class TableLayout implements RecordLayout {
     }
 
     /**
-     * Prefers more regular rows. Among grids it prefers fewer, because a wrong separator turns a
-     * quoted cell of several lines into several rows.
+     * Ranks a separator by the rows that it produces; a higher rank is better. Usually, more
+     * regular rows are better. Among grids, fewer rows are better, because a wrong separator turns
+     * a quoted cell of several lines into several rows.
      */
     private static long rankByRows(TableSample sample) {
         return sample.isGrid() ? -sample.regularRows() : sample.regularRows();
     }
 
-    /** A list in which one name has a comma is still one column. */
+    /**
+     * Whether the separator really splits the table into columns. A list of names is still one
+     * column if only one of the names contains a comma.
+     */
     private static boolean hasColumns(TableSample sample) {
         int start = sample.start();
         TableSample table = start < 0 ? sample : sample.from(sample.rows().get(start).line());
@@ -181,7 +196,10 @@ final class TableLayout implements RecordLayout {
                         || table.rows().stream().filter(row -> row.cells().size() > 1).count() > 1);
     }
 
-    /** The right separator for a table of one column splits none of its rows. */
+    /**
+     * Returns the sample that fits a table of one column best. The right separator for such a table
+     * splits none of its rows.
+     */
     private TableSample asOneColumn() {
         return Collections.min(
                 samples,
@@ -208,7 +226,8 @@ final class TableLayout implements RecordLayout {
                 .filter(row -> oneColumn || row.filled() > 1)
                 .findFirst()
                 .ifPresent(possible::add);
-        // A header can lack its last name, or be written as a remark.
+        // The row above can be the header too, because a header may lack its last name, or be
+        // written as a remark.
         if (start > 0 && rows.get(start - 1).length() >= rows.get(start).length() - 1) {
             possible.add(rows.get(start - 1));
         }
@@ -236,7 +255,8 @@ final class TableLayout implements RecordLayout {
         if (!grids.isEmpty()) {
             return grids;
         }
-        // With the wrong separator, a table below the title "Code" looks like one regular column.
+        // Tables with several columns are tried first, because with the wrong separator, a table
+        // below the title "Code" looks like one regular column with the header "Code".
         List<Reading> found =
                 samples.stream()
                         .flatMap(sample -> withKey(sample, false))
@@ -248,14 +268,22 @@ final class TableLayout implements RecordLayout {
         return regular.isEmpty() ? withKey(asOneColumn(), true).toList() : regular;
     }
 
-    /** A spreadsheet saves the title "Code" as "Code;;", which names the key only by chance. */
+    /**
+     * Moves the header further down if the first row is a title. A spreadsheet saves the title
+     * "Code" as "Code;;", which looks like a header, and has the name of the key's column only by
+     * chance.
+     */
     private Reading belowPaddedTitle(Reading first) {
         return first.sample.rows().getFirst().isFull()
                 ? first
                 : withKey(first.sample, false).findFirst().orElse(first);
     }
 
-    /** The remark "# sorted by shelf, id" is no header if the row "id,name" follows it. */
+    /**
+     * Moves the header below the remarks at the top, if the next row has the key's columns too. For
+     * example, the remark "# sorted by shelf, id" is not the header if the row "id,name" follows
+     * it.
+     */
     private Reading belowRemarks(Reading first) {
         TableSample sample = first.sample;
         return sample.from(first.line()).rows().stream()
@@ -360,8 +388,9 @@ final class TableLayout implements RecordLayout {
     }
 
     /**
-     * Asks if the row above the one with the key's columns may be the real header. Example: the
-     * first row below "code,country" is "ID,Indonesia", and the key is "id".
+     * Returns a question if the real header may be the row above the row with the key's columns,
+     * and otherwise null. Example: the key is "id", the first row is "code,country", and the second
+     * row is "ID,Indonesia".
      */
     private @Nullable ImportQuestion aboutRowAbove() {
         Row header = reading.header;
@@ -378,7 +407,10 @@ final class TableLayout implements RecordLayout {
     }
 
     /**
-     * @param withCell a row that has the key's names as cells, but is not the header by its place
+     * Returns the question which columns are the key.
+     *
+     * @param withCell a row that has the names of the key's columns, but is not at a place where
+     *     the header can be; null if there is none
      */
     private ImportQuestion aboutKey(Reading usual, @Nullable Row withCell) {
         List<String> missing =
@@ -488,8 +520,9 @@ final class TableLayout implements RecordLayout {
     }
 
     /**
-     * Whether even a complete row that begins with "# " is a remark. It never is in a regular
-     * table. In another file, it takes a remark at the top, or a user who expects invalid rows.
+     * Whether a row that begins with "# " is a remark even if it has the right number of cells.
+     * This is never so in a regular table. In another file, it is so if the file begins with a
+     * remark, or if the user has chosen to skip invalid records.
      */
     private boolean expectsRemarks() {
         return !reading.isRegular()
@@ -497,7 +530,10 @@ final class TableLayout implements RecordLayout {
                         || reading.sample.rows().getFirst().isRemark(reading.names().size()));
     }
 
-    /** Whether the header is written as in {@code a, b}, so that the blank separates too. */
+    /**
+     * Whether the header is written as in {@code a, b}. The blank after a separator is then not
+     * part of the next cell.
+     */
     private boolean hasBlankAfterSeparator() {
         Row header = reading.header;
         if (header == null) {

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 final class TableRecords implements RecordReader {
 
     /**
-     * Below a header, a cell that is alone in its line is a key if it is one word, and otherwise a
-     * remark.
+     * Matches a single word. In a table with a header, a line with only one cell is a short row if
+     * this cell is a single word, and otherwise a remark.
      */
     private static final Pattern WORD = Pattern.compile("\\s*[\\p{L}\\p{N}]\\S*\\s*");
 
@@ -49,8 +49,8 @@ final class TableRecords implements RecordReader {
     private final LineLedger ledger;
 
     /**
-     * The number of cells in a complete row. Columns without a name at the end of the header count
-     * only once a row has had them.
+     * The number of cells in a complete row. If the header ends with columns that have no name,
+     * these are included only after some row has had cells for them.
      */
     private int expectedCells;
 
@@ -123,7 +123,8 @@ final class TableRecords implements RecordReader {
     /**
      * Returns the other ways to read quotes that are worth a try.
      *
-     * @param mayBeOrdinary false if the file may be cut off within quotes
+     * @param mayBeOrdinary whether to offer reading quotes as ordinary characters; false if the
+     *     file may just be cut off within quotes
      */
     static List<Answer> otherQuotes(
             ImportOptions options, boolean backslashes, boolean mayBeOrdinary) {
@@ -143,7 +144,10 @@ final class TableRecords implements RecordReader {
         return answers;
     }
 
-    /** Asks if a cell may span lines only because quotes have another meaning in this file. */
+    /**
+     * Throws an {@link ImportQuestion} if a row spans several lines, and the cause may be that
+     * quotes have another meaning in this file.
+     */
     private void requireMeantQuotes(Row row) {
         if (row.lines() == 1 || options.has(ImportOption.QUOTES)) {
             return;
@@ -166,7 +170,7 @@ final class TableRecords implements RecordReader {
         }
     }
 
-    /** Files that were joined have their header several times. */
+    /** Whether a row repeats the header, as happens if several files were concatenated. */
     private boolean isRepeatedHeader(Row row) {
         return header.size() > 1
                 && row.cells().size() == header.size()
@@ -180,7 +184,10 @@ final class TableRecords implements RecordReader {
         return name.strip().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a row has all names of the header, or most of them and another length. */
+    /**
+     * Whether a row looks like another header. It does if it has as many cells as the header and
+     * all of its names, or if it has a different number of cells and most of the names.
+     */
     private boolean isOtherHeader(Row row) {
         List<String> cells = row.cells();
         boolean sameLength = cells.size() == header.size();
@@ -199,7 +206,10 @@ final class TableRecords implements RecordReader {
                 && (sameLength ? all : 2 * shared.size() > Math.min(cells.size(), header.size()));
     }
 
-    /** Skipping a header with another order would give the cells below it wrong names. */
+    /**
+     * Refuses a second header that has the names in another order. If it were just skipped, the
+     * cells below it would get wrong names.
+     */
     private void requireSameOrder(Row row) {
         for (int i = 0; i < Math.min(row.length(), header.size()); i++) {
             if (!plain(row.cells().get(i)).equals(plain(header.get(i)))) {
@@ -210,7 +220,7 @@ final class TableRecords implements RecordReader {
         }
     }
 
-    /** Whether a row is a remark or the like. */
+    /** Whether a row is a remark or other text that does not belong to the table. */
     private boolean isStray(Row row) {
         if (row.cells().size() == names.size()) {
             return expectsRemarks && row.isRemark(names.size());
@@ -245,7 +255,10 @@ final class TableRecords implements RecordReader {
         return null;
     }
 
-    /** Without a header, a record has the cells of its row, however many they are. */
+    /**
+     * Converts a row to a record. If the table has no header, the record has as many fields as the
+     * row has cells.
+     */
     private Item record(Row row) {
         List<String> cells = row.cells();
         Map<String, String> fields = new LinkedHashMap<>();
@@ -256,7 +269,8 @@ final class TableRecords implements RecordReader {
             for (int i = 0; i < (header.isEmpty() ? cells.size() : names.size()); i++) {
                 String name = i < names.size() ? names.get(i) : "column " + (i + 1);
                 String cell = i < cells.size() ? cells.get(i) : "";
-                // Spreadsheets also save the empty columns beside a table.
+                // Leaves out empty cells in columns without a name, because spreadsheets also save
+                // the empty columns beside a table.
                 if (header.isEmpty() || !cell.isBlank() || !header.get(i).isEmpty()) {
                     filledUp |= i >= cells.size();
                     fields.put(name, cell);

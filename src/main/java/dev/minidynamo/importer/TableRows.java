@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Reads the rows of a table, with the lines that they take. */
 final class TableRows {
 
-    /** As in a spreadsheet. */
+    /** The maximum number of columns in a spreadsheet. */
     private static final int MAX_CELLS = 16_384;
 
     private static final CsvMapper CSV = new CsvMapper();
@@ -67,7 +67,9 @@ final class TableRows {
         }
 
         /**
-         * Whether this is a remark in a table of so many columns. A row of #ff0 or #tag is none.
+         * Whether this row is a remark in a table with the given number of columns. A remark begins
+         * with "#". A row with the right number of cells must begin with "# ", so that a value such
+         * as #ff0 or #tag is not taken for a remark.
          */
         boolean isRemark(int columns) {
             String first = cells.getFirst().stripLeading();
@@ -186,7 +188,7 @@ final class TableRows {
             return keeps ? '\\' : next;
         }
 
-        /** Reads one character, so that the rows before an error are read. */
+        /** Reads only one character per call, so that the parser gets all rows before an error. */
         @Override
         public int read(char[] into, int from, int length) throws IOException {
             int next = read();

@@ -25,7 +25,10 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
     /** Enough rows to get past long remarks. */
     private static final int MAX_ROWS = 2_000;
 
-    /** Each of them costs a pass over the beginning of the file. */
+    /**
+     * The maximum number of unreadable rows that are skipped. Each costs another pass over the
+     * beginning of the file.
+     */
     private static final int MAX_UNREADABLE_ROWS = 20;
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
@@ -60,8 +63,8 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
                     return new TableSample(separator, rows, true); // cut off within quotes
                 }
                 valid = false;
-                // The quotes belong to another separator, or the reader of the records reports
-                // them.
+                // Skips the row. Either this separator is the wrong one, or the quotes are invalid,
+                // which the reader of the records reports later.
                 line = reader.line() + 1;
             }
         }
@@ -108,7 +111,10 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
         return rows.stream().filter(row -> row.cells().size() > 1);
     }
 
-    /** Returns the most usual measure of the rows that have several cells; the larger of equals. */
+    /**
+     * Returns the most frequent value of a measure among the rows that have several cells. If two
+     * values are equally frequent, returns the larger one.
+     */
     private int usual(Function<Row, Integer> measure) {
         return splitRows()
                 .collect(Collectors.groupingBy(measure, Collectors.counting()))
@@ -171,9 +177,10 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
     }
 
     /**
-     * Whether a row is like those below it, and so probably no header: one of its cells returns in
-     * its column, or has digits like the others there, and no word stands above numbers. A year
-     * above other numbers is a name.
+     * Whether a row resembles the rows below it, and so is probably not a header. It does if one of
+     * its cells occurs again in the same column, or has the same pattern of digits as a cell there.
+     * It never does if one of its cells is a word above a column of numbers. A year above numbers
+     * that are mostly not years counts as the name of a column.
      */
     boolean looksLikeData(Row row) {
         List<String> own = row.stripped();
@@ -213,7 +220,10 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
         return alike;
     }
 
-    /** Returns 9-9-9 for a date, a9 for B12, and so on. */
+    /**
+     * Returns the pattern of a cell, in which "9" stands for digits and "a" for letters: 9-9-9 for
+     * a date, or a9 for B12.
+     */
     private static String pattern(String cell) {
         return DIGITS.matcher(LETTERS.matcher(cell).replaceAll("a")).replaceAll("9");
     }
