@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 /** A node that runs as a child process. A thread passes its output on. */
 final class ChildProcess implements RunningNode {
 
-    /** The rest of a pipe is read at once, unless another process keeps the pipe open. */
+    /**
+     * How long to wait for the last output of a process that has ended. The output normally ends at
+     * once, unless another process keeps the pipe open.
+     */
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
     private final OsProcessOperations os;

@@ -55,9 +55,10 @@ public class OsProcessOperations {
 
     /**
      * Returns the prefix for a command that is to use only idle processors. On Linux, the command
-     * ends with the thread that starts it. Linux may share the processors between sessions first,
-     * and each node has its own, so the command's session gets the lowest priority too. If the
-     * memory runs out, Linux ends this command first.
+     * ends with the thread that starts it. Linux may divide the processor time between sessions
+     * before it considers the priorities of processes, and each node has a session of its own. So
+     * the command's session gets the lowest priority too. If the memory runs out, Linux ends this
+     * command first.
      */
     public static List<String> backgroundPrefix() {
         if (!Files.isExecutable(NICE)) {
@@ -82,7 +83,8 @@ public class OsProcessOperations {
     Process spawn(List<String> command) throws IOException {
         Path program = Path.of(command.getFirst());
         if (program.isAbsolute() && !Files.exists(program.resolveSibling("."))) {
-            // The prefix would turn this into a bare exit status.
+            // Checked here, because a command with the prefix would report a missing program only
+            // by an exit status.
             throw new IOException(program + " is gone; install Java again.");
         }
         ProcessBuilder builder =

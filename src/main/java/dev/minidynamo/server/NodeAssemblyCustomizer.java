@@ -6,7 +6,7 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 
 /**
  * An optional bean that creates the {@link NodeAssembly}, so that it can change how the node is
- * assembled.
+ * assembled. For example, {@code NodeNotes} is added to a node in this way.
  */
 @FunctionalInterface
 public interface NodeAssemblyCustomizer {

@@ -22,7 +22,10 @@ public record BenchResult(
         Latency writes,
         boolean corrected,
         boolean stillRising) {
-    /** Between the halves of a run of warm nodes, the rate differs by less than this factor. */
+    /**
+     * The factor by which the second half of a run must be faster than the first to count as a
+     * rise. With warm nodes, the halves differ by less.
+     */
     private static final double MIN_RISE = 1.1;
 
     /** In a shorter run, a single pause of the garbage collector would look like a rise. */

@@ -17,7 +17,10 @@ import java.util.concurrent.locks.LockSupport;
 /** A simulated client, which sends one request at a time, to the targets in turn. */
 final class LoadClient extends Thread {
 
-    /** A server may close an idle connection. Checking a busy one would distort the measurement. */
+    /**
+     * A connection that has been idle for this long is checked before its next use, because the
+     * server may have closed it. Checking a busy connection would distort the measurement.
+     */
     private static final long STALE_CHECK_AFTER_NANOS = 500_000_000;
 
     /** A dead node refuses at once. Without a pause, its clients would use a whole processor. */

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * A command that sends requests to running servers. Subclasses pass each result both as text, to
  * {@link #printLine}, and as JSON, to {@link #json}; only the requested format is printed. Warnings
- * have to come before the JSON, which repeats them.
+ * have to be reported before {@link #json} is called, because the JSON includes them.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class AbstractClientCommand implements Callable<Integer> {
@@ -56,7 +56,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON.")
     boolean json;
 
-    /** Whether the command prints a series of states, so that JSON takes one line for each. */
+    /**
+     * Whether the command prints a series of states. The JSON of each state then takes one line.
+     */
     private boolean watching;
 
     @Spec private @Nullable CommandSpec spec;
@@ -64,7 +66,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     /** The warnings that the next JSON has to repeat. */
     private final Set<String> warnings = new LinkedHashSet<>();
 
-    /** The members that complete reads and lists have not heard. */
+    /** The members that did not answer a read or list with {@code complete=true}. */
     private List<String> unheard = List.of();
 
     /** Runs the command and returns its exit status. */
@@ -174,8 +176,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns a progress line on the standard error. It prints nothing beside JSON, because a
-     * terminal mixes both outputs, and {@code docker exec -it} may send them to one file.
+     * Returns a progress line on the standard error. With {@code --json}, the line prints nothing,
+     * so that it cannot end up in the JSON: a terminal mixes the standard output and error, and
+     * {@code docker exec -it} may send both to one file.
      */
     final ProgressLine progressLine() {
         return new ProgressLine(!json && ProgressLine.isErrorTerminal());
@@ -208,7 +211,8 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /**
-     * Warns if a write that the client has given up may still win, or a read may have missed one.
+     * Warns if a write that the client has given up may still overwrite a later write, or if a read
+     * may have missed a write.
      */
     final void printWarningsOf(KeyClient nodes) {
         if (!nodes.warning().isEmpty()) {
@@ -251,7 +255,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 };
         try {
             new KeyWatch(nodes, path, listener).run();
-            return FAILED; // as after a write to the closed pipe
+            return FAILED; // the reader has ended; same status as after a failed write
         } catch (IOException output) {
             return StandardOutput.statusAfterError();
         }

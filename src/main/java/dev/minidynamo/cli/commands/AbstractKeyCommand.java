@@ -26,8 +26,9 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     }
 
     /**
-     * Returns the key with this text. If there is none, and {@code list} prints a key that is not
-     * printable like this, returns that one.
+     * Returns the key that the user means by this text. A text such as {@code a\x09b} is ambiguous:
+     * it can be the key itself, or the way in which {@code list} prints a key with a tab. The
+     * literal key is chosen if it exists, and otherwise the unprintable key.
      */
     final byte[] listedKey(String text) {
         byte[] unprintable = TerminalText.unprintableKey(text);

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Selects the keys for {@code --only}, and notes what the file has instead of a prefix that it
- * lacks.
+ * Selects the keys for {@code --only}. For a prefix that matches no key, it collects the folders
+ * that the file has instead, so that a warning can list them.
  */
 final class ChosenPrefixes implements Predicate<byte[]> {
 
@@ -29,7 +29,11 @@ final class ChosenPrefixes implements Predicate<byte[]> {
             bytes = AbstractKeyCommand.utf8(text);
         }
 
-        /** For shop/ue/, the key shop/eu/1 is noted as shop/eu/, and bank/eu/1 as bank/. */
+        /**
+         * Whether a key has this prefix. As long as no key has matched, records the folder in which
+         * each key departs from the prefix. For the prefix shop/ue/, the key shop/eu/1 is recorded
+         * as shop/eu/, and bank/eu/1 as bank/.
+         */
         boolean select(byte[] key) {
             boolean matches = Key.of(key).startsWith(bytes);
             found |= matches;
@@ -38,7 +42,7 @@ final class ChosenPrefixes implements Predicate<byte[]> {
                 while (end < key.length && key[end] != '/') {
                     end++;
                 }
-                // A key without a further folder stands for the folder that has it.
+                // If no further slash follows, the folder that contains the key is recorded.
                 while (end >= 0 && (end == key.length || key[end] != '/')) {
                     end--;
                 }

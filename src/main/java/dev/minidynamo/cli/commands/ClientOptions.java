@@ -21,7 +21,10 @@ class ClientOptions {
     /** The timeout of requests to which the flag {@code --timeout} does not apply. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A second apart, these take about half a minute. */
+    /**
+     * The attempts of a command for many keys. They are a second apart, so together they take about
+     * half a minute.
+     */
     static final int MAX_ATTEMPTS = 30;
 
     /** The default address of the dashboard, for the commands that need one. */
@@ -46,7 +49,9 @@ class ClientOptions {
                             + " (default: ${DEFAULT-VALUE}).")
     Duration timeout = Duration.ZERO;
 
-    /** Returns the complete addresses, for a question that has to name the cluster. */
+    /**
+     * Returns the full URLs of the nodes, for a question to the user that has to name the cluster.
+     */
     String addresses() {
         return urls.stream()
                 .map(url -> CommandClient.url(url).toString())
@@ -75,7 +80,10 @@ class ClientOptions {
             return new CommandClient(urls, timeout, token()).forKeys(urls.size());
         }
 
-        /** Returns a client for many keys, which outlasts the restart of a node. */
+        /**
+         * Returns a client for commands on many keys. It repeats requests for long enough to
+         * outlast the restart of a node.
+         */
         KeyClient patientClient() {
             return new CommandClient(urls, timeout, token()).forKeys(MAX_ATTEMPTS);
         }

@@ -71,7 +71,10 @@ public final class DeleteCommand extends AbstractKeyCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "The key.")
     private @Nullable String key;
 
-    /** The numbers of keys in the first folders. A key outside of folders stands for itself. */
+    /**
+     * The number of keys in each of the first folders that were found. A key that is in no folder
+     * has an entry of its own.
+     */
     private final Map<String, Long> firstNames = new LinkedHashMap<>();
 
     private long counted;

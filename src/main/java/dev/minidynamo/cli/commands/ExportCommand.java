@@ -115,7 +115,8 @@ public final class ExportCommand extends AbstractClientCommand {
         if (toFile) {
             json(Map.of("exported", written));
         }
-        // A terminal mixes both outputs, and "docker exec -it" may send them to one file.
+        // The count is left out if the export goes to a terminal. A terminal mixes the standard
+        // output and error, and "docker exec -it" may send both to one file.
         if (toFile || !ProgressLine.isTerminal()) {
             printError("keys exported: " + written + ".");
         }
@@ -145,7 +146,8 @@ public final class ExportCommand extends AbstractClientCommand {
                 records -> progress.text(records + " records read, " + written + " keys exported");
         try (FolderExport export =
                 new FolderExport(folders, AbstractKeyCommand.utf8(prefix), onRead)) {
-            // A stream can still be used up to its last line, but a file would get no name.
+            // If keys are missing, a stream is still written, because its lines can be used. A file
+            // is not written then, because it would be deleted as incomplete.
             if (partial || !toFile || export.gaps().isEmpty()) {
                 export.run(line -> write(line, out, progress));
                 remarks.addAll(export.notes());

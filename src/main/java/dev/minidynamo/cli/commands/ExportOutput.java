@@ -27,7 +27,8 @@ import java.util.zip.GZIPOutputStream;
 /**
  * Where an export is written. Unless {@link #complete} is called, the result does not look
  * complete, also if the process is ended by a signal: a stream ends with {@link
- * KeyExport#BROKEN_OFF}, and a file does not get its name.
+ * KeyExport#BROKEN_OFF}, and a file, which is written under a temporary name, is not renamed to its
+ * final name.
  */
 final class ExportOutput implements AutoCloseable {
 
@@ -36,13 +37,16 @@ final class ExportOutput implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** As in Linux. */
+    /** The maximum number of symbolic links that are followed, as in Linux. */
     private static final int MAX_LINKS = 40;
 
     private static final Pattern DESCRIPTOR =
             Pattern.compile("/dev/std(out|err)|/(dev|proc/\\w+)/fd/\\d+");
 
-    /** A file that is written under another name. */
+    /**
+     * A file that is written under the temporary name {@code path}, and is renamed to {@code
+     * target} when it is complete.
+     */
     private record Draft(Path path, Path target) {}
 
     private final OutputStream out;
@@ -50,7 +54,7 @@ final class ExportOutput implements AutoCloseable {
     private final JsonLineWriter lines;
     private final Thread atExit = new Thread(this::breakOffAtExit);
 
-    /** Fair, so that the thread at the exit gets its turn between two lines. */
+    /** The lock is fair, so that the shutdown hook gets it between two lines of the export. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private boolean ended;
@@ -67,7 +71,8 @@ final class ExportOutput implements AutoCloseable {
     }
 
     static ExportOutput ofFile(Path given) throws IOException {
-        // /dev/stdout can lead to a file to which the shell appends.
+        // A path such as /dev/stdout is treated as a stream, because it may lead to a file to which
+        // the shell appends, and that file must not be replaced.
         boolean descriptor = DESCRIPTOR.matcher(given.toAbsolutePath().toString()).matches();
         if (descriptor
                 || (Files.exists(given) && !Files.isRegularFile(given))) { // a pipe or a device
@@ -88,7 +93,7 @@ final class ExportOutput implements AutoCloseable {
         if (Files.exists(target) && !Files.isWritable(target)) {
             throw new AccessDeniedException(given.toString());
         }
-        // The target's name may be as long as a name can be.
+        // Shortens the target's name, because it may be too long to take a suffix.
         String name = String.valueOf(target.getFileName()).replaceFirst("(?s)^(.{50}).+", "$1");
         Path path =
                 target.resolveSibling(name + "." + ProcessHandle.current().pid() + ".incomplete");
@@ -126,7 +131,9 @@ final class ExportOutput implements AutoCloseable {
         }
     }
 
-    /** Ends an export that has all its keys. A file is synced, and then gets its name. */
+    /**
+     * Ends an export that has all its keys. A file is synced, and then renamed to its final name.
+     */
     void complete() throws IOException {
         lock.lock();
         try {
@@ -163,7 +170,7 @@ final class ExportOutput implements AutoCloseable {
                 out.write(KeyExport.BROKEN_OFF.getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
-            // The error of the output is what has ended the export.
+            // The output has already failed, which is why the export has ended.
         } finally {
             ended = true;
             lock.unlock();

@@ -24,7 +24,7 @@ record ExportedFolder(Path path, OfflineFolder contents) {
      * as {@code data}, stands for all of these. Throws a {@link CommandException} if a folder is
      * missing, in use, of another kind, or of another cluster than the others.
      *
-     * @param leftOut gets the folders within the given ones that are not read
+     * @param leftOut receives the subfolders of the given folders that are not read
      */
     static List<ExportedFolder> open(List<Path> given, List<Path> leftOut) {
         Map<String, Path> byCluster = new LinkedHashMap<>();

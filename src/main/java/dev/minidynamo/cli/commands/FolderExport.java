@@ -21,10 +21,16 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** One export from folders instead of a cluster, with what the user has to know about it. */
+/**
+ * An export that reads data folders instead of a running cluster. It also collects the warnings and
+ * notes for the user.
+ */
 final class FolderExport implements AutoCloseable {
 
-    /** Leaves the rest of the heap for values, and for the garbage collector. */
+    /**
+     * The keys get about half of the heap. The rest is left for values, and for the garbage
+     * collector.
+     */
     private static final int SHARES_OF_HEAP = 2;
 
     private static final long MAX_BYTES_BESIDE_KEYS = 32 << 20;
@@ -40,10 +46,13 @@ final class FolderExport implements AutoCloseable {
     private final OfflineFolderReader reader;
     private final long nowMillis = System.currentTimeMillis();
 
-    /** The number of keys with a value that only a folder of set-aside values has. */
+    /** The number of keys with a value that was found only among the values that were set aside. */
     private long onlySetAside;
 
-    /** The number of keys with a value that is set aside, and hidden by a delete or in a cart. */
+    /**
+     * The number of keys with a set-aside value that is not exported, because a later delete or a
+     * later write of a cart hides it.
+     */
     private long hidden;
 
     /**
@@ -151,7 +160,10 @@ final class FolderExport implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Returns sentences about the export that do not make it partial. Call it after the export. */
+    /**
+     * Returns notes for the user that, unlike {@link #gaps}, do not make the export partial. Call
+     * it after the export.
+     */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         List<Path> read = folders.stream().map(ExportedFolder::path).toList();

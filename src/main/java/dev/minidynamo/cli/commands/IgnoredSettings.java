@@ -22,7 +22,10 @@ record IgnoredSettings(String ofFile, String ofCluster) {
                         + " The cluster keeps its \\w+, because a node has joined or left it\\. To"
                         + " change them, export the keys.*");
 
-    /** The zones follow the settings. An upgrade does not change them. */
+    /**
+     * Matches the zones, which follow the settings in the sentence. They are left out, because an
+     * upgrade does not change them.
+     */
     private static final Pattern ZONES = Pattern.compile(", [\\w.-]+ in (no zone|zone ).*");
 
     private static final Pattern N = Pattern.compile("^n=(\\d{1,9})");

@@ -75,13 +75,16 @@ public final class ImportCommand extends AbstractClientCommand {
 
     private volatile KeyImport.Counts counts = KeyImport.Counts.NONE;
 
-    /** What the check has seen. */
+    /** The first entries that the check of the file has read, for the preview. */
     private final List<KeyLine> first = new ArrayList<>();
 
     private long checked;
     private int largestValueBytes;
 
-    /** The limit of the nodes, once they have been asked. */
+    /**
+     * The nodes' limit for the size of a value; the highest possible limit until they have been
+     * asked.
+     */
     private int maxValueBytes = KeyLimits.MAX_VALUE_BYTES;
 
     @Override
@@ -133,7 +136,8 @@ public final class ImportCommand extends AbstractClientCommand {
             if (!opened.isExport()) {
                 maxValueBytes = nodes.capabilities().describe().maxValueBytes();
             }
-            // A pipe with one record after the other may never end.
+            // An export is stored without being checked first. So is a pipe with one record after
+            // the other, because it may never end.
             if (opened.isExport() || (opened.isSequence() && input.isPipe())) {
                 input.stopCopying();
             } else {
@@ -175,7 +179,10 @@ public final class ImportCommand extends AbstractClientCommand {
         return flags.advice(ImportQuestion.answersOf(error), givenOptions(), file);
     }
 
-    /** A pipe that is stored as it comes cannot be read again. */
+    /**
+     * Returns advice whose answers have not been tried on the file. They cannot be tried, because a
+     * pipe that is stored as it arrives cannot be read again.
+     */
     private String untriedAdvice(@Nullable Throwable error) {
         return flags.advice(
                 ImportQuestion.answersOf(error).stream()

@@ -15,9 +15,9 @@ import java.util.function.Function;
 /**
  * The prefix and the bounds of {@code list} as bytes. An empty bound is no bound.
  *
- * <p>Users can give them as {@code list} prints keys, with {@code \x09} for a tab. A key can also
- * contain these four characters, so the stored keys decide what such a text means, as for {@code
- * get}.
+ * <p>Users can write the prefix and the bounds in the form in which {@code list} prints keys, for
+ * example with {@code \x09} for a tab. A key can also contain these four characters literally. As
+ * with {@code get}, the literal meaning applies if a stored key matches it.
  */
 record ListRange(byte[] prefix, byte[] start, byte[] end) {
 
@@ -84,7 +84,8 @@ record ListRange(byte[] prefix, byte[] start, byte[] end) {
 
     private static CommandException outsideOfPrefix(String option, byte[] bound, byte[] prefix) {
         String rule = option + " is a whole key, so it must begin with the prefix";
-        // A bound such as "log" or "log0" for the prefix "log/" is no remainder of a key.
+        // A bound such as "log" or "log0" for the prefix "log/" was meant as a whole key, so the
+        // message does not suggest putting the prefix in front of it.
         boolean meantAsWholeKey = Arrays.mismatch(bound, prefix) >= Math.max(1, prefix.length - 1);
         if (meantAsWholeKey || prefix.length + bound.length > Key.MAX_BYTES) {
             return new CommandException(

@@ -55,7 +55,10 @@ final class ProgressLine implements AutoCloseable {
         return isErrorTerminal() && !isTerminal() && !isTerminalDevice("/dev/stdout");
     }
 
-    /** Java can only tell whether input and output both are a terminal. Linux tells more. */
+    /**
+     * Whether a stream such as {@code /dev/stderr} is a terminal. Java can only tell whether both
+     * the input and the output are a terminal, but Linux shows this for each stream.
+     */
     private static boolean isTerminalDevice(String stream) {
         try {
             return Path.of(stream).toRealPath().toString().matches("/dev/(pts/|tty).*");

@@ -26,10 +26,13 @@ import java.time.Duration;
  */
 final class RereadableInput implements AutoCloseable {
 
-    /** Also limits the part of a pipe on which suggested options are tested. */
+    /** How much of a pipe is kept in memory. Suggested options are tested only on this part. */
     private static final int MAX_BYTES_IN_MEMORY = 8 << 20;
 
-    /** A pipe may never end, and the user waits for the reason of a refusal. */
+    /**
+     * How long to wait for more of a pipe before suggested options are tested. A pipe may never
+     * end, and the user is waiting to learn why the import was refused.
+     */
     private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     private enum Copying {
@@ -48,7 +51,9 @@ final class RereadableInput implements AutoCloseable {
     /** Whether the pipe has ended, and {@link #beginning} holds all of it. */
     private volatile boolean allInMemory;
 
-    /** Null while the memory is enough. */
+    /**
+     * The temporary file with the rest of the pipe; null as long as everything fits into memory.
+     */
     private @Nullable FileChannel rest;
 
     /**

@@ -166,8 +166,9 @@ public final class StatusCommand extends AbstractRingCommand {
     }
 
     /**
-     * Returns the URL that the ring lists for a node or, if that is silent, a given URL at which
-     * the node answers. Outside of containers, nodes have other addresses than among themselves.
+     * Returns the URL that the ring lists for a node. If the node does not answer there, returns
+     * one of the user's URLs at which it does answer. Nodes in containers have other addresses from
+     * outside than among themselves.
      */
     private String reachableUrl(CommandClient client, NodeId id, String listed) {
         if (tryGet(client, listed, "/health") == null) {
@@ -236,7 +237,10 @@ public final class StatusCommand extends AbstractRingCommand {
                 .toList();
     }
 
-    /** Says which process to stop if two run as one member. A replaced machine knows best. */
+    /**
+     * Says which process to stop if two processes run as the same member. If a node whose machine
+     * was replaced reports the problem itself, its own text is preferred.
+     */
     private List<String> processesToStop(Collection<NodeReport> reports) {
         List<String> ofReplaced = problems(reports, NodeProblem.ADDRESS);
         if (!ofReplaced.isEmpty()) {

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes text from a server safe to print. A terminal takes control characters for commands, with
- * which a stored text could overwrite the screen or fill the clipboard.
+ * Makes text from a server safe to print. A terminal interprets control characters as commands, so
+ * a stored text could otherwise overwrite the screen or fill the clipboard.
  */
 public final class TerminalText {
 
@@ -36,7 +36,10 @@ public final class TerminalText {
                 : text;
     }
 
-    /** Returns the key that is not printable, and that {@link #ofKey} prints like this; or null. */
+    /**
+     * The inverse of {@link #ofKey}: returns the unprintable key that is printed as {@code shown},
+     * or null if there is no such key.
+     */
     static byte @Nullable [] unprintableKey(String shown) {
         String bytes =
                 BYTE.matcher(shown)

@@ -41,7 +41,9 @@ public final class ArgumentCharsetDecoder {
         Charset locale =
                 Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);
         if (OperatingSystem.CURRENT == OperatingSystem.WINDOWS && arguments.length > 0) {
-            // The launcher has passed on what it received, so the original is not in this process.
+            // If the launcher has started this process, it has passed on the arguments as it
+            // received them. The command line of this process then does not have the original
+            // characters.
             boolean relaunched = System.getProperty(LAUNCHER_PID) != null;
             return WindowsArguments.typed(
                     relaunched ? null : WindowsArguments.commandLine(), locale, arguments);

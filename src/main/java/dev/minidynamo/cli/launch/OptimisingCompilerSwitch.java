@@ -19,7 +19,10 @@ public final class OptimisingCompilerSwitch {
 
     private OptimisingCompilerSwitch() {}
 
-    /** Leaves this process to the quick compiler, with a compiler directive (JEP 165). */
+    /**
+     * Adds a compiler directive (JEP 165), after which this process uses only Java's quick compiler
+     * (C1).
+     */
     public static void disable() {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(option -> option.matches(".*(=quick-only|TieredStopAtLevel=1)"))) {
@@ -39,7 +42,7 @@ public final class OptimisingCompilerSwitch {
                 Files.delete(directive);
             }
         } catch (IOException | JMException | IllegalStateException e) {
-            // The start only takes longer.
+            // If the switch fails, the start only takes longer.
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.minidynamo.cli.launch;
 import java.util.List;
 
 /**
- * What a process is going to be, as its arguments tell. This has to be known before Picocli reads
- * them, because it decides from where the classes are loaded and how they are compiled.
+ * The kind of this process, according to its arguments. It has to be known before Picocli reads the
+ * arguments, because it determines from where the classes are loaded and how they are compiled.
  */
 public enum ProcessKind {
     /** One node of a cluster. */

@@ -51,7 +51,10 @@ public final class CommandErrorPrinter
                 IParameterExceptionHandler,
                 SpringBootExceptionReporter {
 
-    /** A variable that is often meant for another program. */
+    /**
+     * The message about a port in use names this variable if it has set the port, because the
+     * variable is often meant for another program.
+     */
     private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
 
     /** Suppresses Spring's own report of a failure that has an expected reason. */
@@ -79,7 +82,8 @@ public final class CommandErrorPrinter
     }
 
     /**
-     * Reports a failure that has ended a thread as Java does, unless it is the limit of threads.
+     * Reports an uncaught exception in the same way as Java, unless the system has refused to start
+     * a thread, which {@link ThreadLimit} reports.
      */
     static void printUncaught(Thread thread, Throwable failure) {
         if (!ThreadLimit.noticeIn(failure)) {
@@ -168,7 +172,8 @@ public final class CommandErrorPrinter
         }
         if (reason instanceof WebServerException
                 && NestedExceptionUtils.getMostSpecificCause(reason) instanceof SocketException e) {
-            // The address of the main port was tried before the web server was created.
+            // This must be the management port, because the address of the main port was tested
+            // before the web server was created.
             return new CommandException(
                     CommandException.UNAVAILABLE,
                     "a port cannot be opened (%s); check management.server.address and management.server.port."

@@ -191,11 +191,16 @@ public final class MainCommand extends AbstractServerCommand {
                     spec.usageMessage().description("Print a completion script for bash and zsh.");
             default -> {}
         }
-        // Only the servers accept Spring's flags, but Picocli may pass this property on.
+        // Only the commands that start servers accept unknown arguments, which may be Spring's
+        // flags. This is set for each command, because Picocli may pass the setting on to
+        // subcommands.
         command.setUnmatchedArgumentsAllowed(command.getCommand() instanceof AbstractServerCommand);
     }
 
-    /** Only the last command of a line runs, so nothing would obey the words before its name. */
+    /**
+     * Refuses options and arguments before the name of a command. Only the last command of a line
+     * runs, so they would be ignored silently.
+     */
     private static void refuseWordsBeforeCommands(ParseResult parsed) {
         for (ParseResult before = parsed; before.hasSubcommand(); before = before.subcommand()) {
             CommandSpec command = before.subcommand().commandSpec();

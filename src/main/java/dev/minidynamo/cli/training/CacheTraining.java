@@ -34,9 +34,12 @@ public final class CacheTraining {
 
     private CacheTraining() {}
 
-    /** Takes the content of the cache: {@code CLASSES} or {@code PROFILES}. */
+    /**
+     * Runs the training. The argument is the content of the cache: {@code CLASSES} or {@code
+     * PROFILES}.
+     */
     public static void main(String[] args) throws Exception {
-        // The threads of the servers would keep a failed training alive.
+        // Halts after a failure, because the threads of the servers would keep the process alive.
         Thread.currentThread()
                 .setUncaughtExceptionHandler((_, failure) -> {
                     failure.printStackTrace();
@@ -64,7 +67,10 @@ public final class CacheTraining {
         System.exit(0); // Java writes its observations at the exit
     }
 
-    /** In the image, dashboards and agents use the cache too. */
+    /**
+     * Runs a dashboard too, because in the container image, dashboards and agents also use the
+     * cache.
+     */
     private static void runDashboard(int port) throws Exception {
         Launcher.main(new String[] {"console", "--listen=" + HOST + ":" + port});
         try (TrainingClient browser = new TrainingClient(port, "browser")) {

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
 
 /**
  * Creates a {@link JvmClassCache}: Java observes a run of {@code CacheTraining}, and then assembles
- * the cache. The first cluster of a jar records the classes in the background. Profiles are
- * recorded by the command {@code start-cache}, and by the builds of the image and the packages.
+ * the cache. The classes are recorded in the background when a cluster is first started from a jar.
+ * Profiles are recorded by the command {@code start-cache}, and by the builds of the image and the
+ * packages.
  */
 public final class ClassCacheBuilder {
 
@@ -36,8 +37,9 @@ public final class ClassCacheBuilder {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     /**
-     * Without these options, the cache has machine code for the processor that created it. Machines
-     * with different processors may share a home folder.
+     * Without these options, the cache would contain machine code for the processor that created
+     * it. That is unsafe, because machines with different processors may share a home folder, and
+     * so the cache.
      */
     private static final List<String> FOR_ANY_PROCESSOR =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
@@ -46,8 +48,9 @@ public final class ClassCacheBuilder {
             List.of("-XX:-AOTRecordTraining", "-XX:TieredStopAtLevel=1");
 
     /**
-     * A node compiles all that the training has compiled. Ten times the usual thresholds leave out
-     * most code of the start.
+     * Raises Java's thresholds for compiling a method to ten times their usual values. A node
+     * compiles every method that the training has compiled, and the higher thresholds leave out
+     * most of the code that runs only during the start.
      */
     private static final List<String> FOR_PROFILES =
             List.of(
@@ -147,7 +150,8 @@ public final class ClassCacheBuilder {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE);
                 FileLock _ = acquire(lock)) {
-            // An interrupted training leaves its folder behind, and no other training may follow.
+            // An interrupted training leaves its folder behind. It is deleted here, even if no new
+            // training follows.
             FileSystemUtils.deleteRecursively(jar.resolveSibling("training"));
             JvmClassCache.deleteObsolete(jar);
             for (JvmClassCache existing : JvmClassCache.withAtLeast(jar, content)) {
@@ -207,8 +211,8 @@ public final class ClassCacheBuilder {
     }
 
     /**
-     * Returns a command that runs Java as for a node, without the user's environment. A cache of
-     * the serial garbage collector also suits G1.
+     * Returns a command that runs Java as for a node, without the user's environment. The command
+     * uses the serial garbage collector; a cache that is recorded with it also works with G1.
      */
     static ProcessBuilder java(List<String> arguments) {
         List<String> command = new ArrayList<>();

@@ -17,7 +17,7 @@ record FreeDiskAndMemory(long diskBytes, long memoryBytes) {
     /** A training takes about half of this, of both the disk and the memory. */
     private static final long MIN_FREE_BYTES = 1L << 30;
 
-    /** Its message names what is lacking. */
+    /** Thrown if there is too little free disk space or memory. The message says which. */
     static final class TooSmallException extends IOException {
         TooSmallException(String resource) {
             super("that needs 1 GiB of free " + resource);
@@ -33,14 +33,17 @@ record FreeDiskAndMemory(long diskBytes, long memoryBytes) {
         if (Files.isReadable(meminfo)) {
             free = availableOnLinux(Files.readString(meminfo), total, free);
         } else if (OperatingSystem.CURRENT == OperatingSystem.MACOS) {
-            free = total; // macOS reports almost no memory as free, and swaps rather than kills
+            // macOS reports almost no memory as free. If memory runs out, it swaps instead of
+            // killing a process.
+            free = total;
         }
         return new FreeDiskAndMemory(jar.toFile().getUsableSpace(), free);
     }
 
     /**
-     * Java counts the cache of files as used memory, although Linux gives that cache up when it has
-     * to. So Java's figure serves only in a container, whose limit {@code meminfo} does not show.
+     * Returns the available memory. Java counts the file cache as used memory, although Linux frees
+     * that cache when it has to. So the figure comes from {@code meminfo}. Java's figure is used
+     * only in a container, whose limit {@code meminfo} does not show.
      */
     static long availableOnLinux(String meminfo, long javaTotal, long javaFree) {
         long available = bytes(meminfo, "MemAvailable", javaFree);

@@ -23,7 +23,10 @@ public final class JavaInstallations {
 
     public static final int NEEDED_JAVA = 25;
 
-    /** The exit status if there is no such Java. {@code mvnw} tells it from other failures. */
+    /**
+     * The exit status if there is no suitable Java. It lets {@code mvnw} distinguish this from
+     * other failures.
+     */
     public static final int NO_SUITABLE_JAVA = 2;
 
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
@@ -62,7 +65,10 @@ public final class JavaInstallations {
                     "~/.jenv/versions",
                     "~/.m2/jdks");
 
-    /** Where an installation has its home: as usual, on macOS, with scoop, and with Homebrew. */
+    /**
+     * The possible paths of Java's home within the folder of an installation: the usual one, and
+     * those of macOS, scoop and Homebrew.
+     */
     private static final List<String> HOMES =
             List.of("", "Contents/Home", "current", "libexec", "libexec/openjdk.jdk/Contents/Home");
 

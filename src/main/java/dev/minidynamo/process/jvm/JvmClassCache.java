@@ -42,7 +42,7 @@ record JvmClassCache(Path jar, Path file) {
     /** Whether Java has accepted a cache together with the options in the environment. */
     private static final Map<Path, Boolean> FITS_ENVIRONMENT = new ConcurrentHashMap<>();
 
-    /** Returns the cache that a package brings in its own Java. */
+    /** Returns the cache that an installation package includes in its own Java runtime. */
     static JvmClassCache ofPackage(Path jar) {
         String name = Objects.requireNonNull(jar.getParent()).getFileName() + ".aot";
         return new JvmClassCache(jar, Path.of(JAVA_HOME, "lib", name));
@@ -54,7 +54,10 @@ record JvmClassCache(Path jar, Path file) {
         return new JvmClassCache(jar, jar.resolveSibling(name));
     }
 
-    /** Returns the end of the names of caches for the Java that is in this folder now. */
+    /**
+     * Returns the suffix of the file names of caches. It identifies the build of Java that is now
+     * installed in {@code javaHome}.
+     */
     static String suffixFor(String javaHome) {
         int build =
                 Objects.hash(
@@ -64,7 +67,10 @@ record JvmClassCache(Path jar, Path file) {
         return "-" + Integer.toHexString(build) + ".aot";
     }
 
-    /** Returns the caches that would have this content, the best first. They may not exist. */
+    /**
+     * Returns the possible caches that have at least this content, the best first. Their files may
+     * not exist.
+     */
     static List<JvmClassCache> withAtLeast(Path jar, Content content) {
         JvmClassCache profiles = beside(jar, Content.PROFILES);
         return content == Content.PROFILES
@@ -88,7 +94,10 @@ record JvmClassCache(Path jar, Path file) {
         return List.of("-XX:AOTCache=" + file, "-Xlog:aot*=off,cds*=off");
     }
 
-    /** Some options in the environment, such as {@code -Xshare:off}, would end the start. */
+    /**
+     * Whether Java accepts this cache together with the options in the environment. With some
+     * options, such as {@code -Xshare:off}, a node with a cache would not start.
+     */
     private boolean fitsEnvironment() {
         Map<String, String> variables = JavaOptionVariables.ofNodes();
         try {
@@ -111,7 +120,7 @@ record JvmClassCache(Path jar, Path file) {
         return ClassCacheBuilder.succeeds(java, _ -> {});
     }
 
-    /** Whether the cache exists with its checksum. Java may crash on a damaged one. */
+    /** Whether the cache exists and matches its checksum. Java may crash on a damaged cache. */
     boolean isIntact() {
         try {
             return Files.readString(companion(".crc")).equals(checksumOf(file));
@@ -124,7 +133,9 @@ record JvmClassCache(Path jar, Path file) {
         return isIntact() && isAccepted(Map.of());
     }
 
-    /** Makes a new file this cache. Processes that use the old one keep it open. */
+    /**
+     * Replaces this cache with a newly created file. Processes that use the old file keep it open.
+     */
     void replaceWith(Path created) throws IOException {
         boolean _ = created.toFile().setWritable(true); // Java creates it read-only
         Files.writeString(companion(".crc"), checksumOf(created));
@@ -152,7 +163,10 @@ record JvmClassCache(Path jar, Path file) {
         }
     }
 
-    /** Windows refuses while a node uses the file. A later start then deletes it. */
+    /**
+     * Deletes this cache. Windows refuses this while a node uses the file; a later start then
+     * deletes it.
+     */
     private void delete() throws IOException {
         if (file.toFile().delete()) {
             Files.deleteIfExists(companion(".crc"));
@@ -160,7 +174,10 @@ record JvmClassCache(Path jar, Path file) {
         }
     }
 
-    /** Returns the file with the cache's checksum, or with the folder of its Java. */
+    /**
+     * Returns a file that accompanies the cache: {@code .crc} has its checksum, and {@code .home}
+     * has the folder of the Java that created it.
+     */
     private Path companion(String extension) {
         return Path.of(file + extension);
     }

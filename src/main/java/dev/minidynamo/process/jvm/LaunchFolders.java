@@ -40,8 +40,9 @@ record LaunchFolders(
     }
 
     /**
-     * Returns the folder for a temporary file with a random name. In the temporary folder of
-     * Windows itself, each user may create files, and may not read those of others.
+     * Returns the folder for a temporary file with a random name. If the path of the user's
+     * temporary folder cannot be encoded, this is the temporary folder of Windows itself. Each user
+     * may create files there, but may not read those of other users.
      */
     String forTemporaryFiles() {
         String windows = variables.apply("SystemRoot");

@@ -35,7 +35,10 @@ public final class NodeCommandLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
 
-    /** With fewer, the background threads of G1 would compete with the requests. */
+    /**
+     * The number of processors from which a node uses the garbage collector G1. With fewer
+     * processors, the background threads of G1 would compete with the requests.
+     */
     private static final int MANY_PROCESSORS = 8;
 
     /**
@@ -93,7 +96,10 @@ public final class NodeCommandLine {
         return OPTIONS.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
 
-    /** Returns the Java of this process. If an update has removed it, returns its successor. */
+    /**
+     * Returns the Java of this process. If an update has removed it, returns another installed Java
+     * that is new enough.
+     */
     static String java() {
         Path home = Path.of(System.getProperty("java.home"));
         if (!Files.isDirectory(home.resolve("bin"))) {
@@ -117,9 +123,10 @@ public final class NodeCommandLine {
     }
 
     /**
-     * Returns the options that run the program which is on the class path {@code original} now; it
-     * may have been replaced by a new version. If that is incomplete or cannot be unpacked, they
-     * run the last complete version, or else the program on the class path {@code own}.
+     * Returns the Java options that name the program to run. This is normally the program that is
+     * now on the class path {@code original}, which may be a newer version than this process. If
+     * that program is incomplete or cannot be unpacked, the options name the last complete version.
+     * If there is none, they name the program on the class path {@code own}.
      */
     static List<String> program(String original, String own) {
         Path jar = UnpackedProgramCache.unpackedJar(original);

@@ -51,8 +51,9 @@ final class ProgramUnpacker implements Closeable {
     private static final String LOADER = "META-INF/services/java.nio.file.spi.FileSystemProvider";
 
     /**
-     * The time of all unpacked jars. Java compares it with the time in a class cache, and the cache
-     * of a package must fit whichever copy of the program has been unpacked first.
+     * The modification time of all unpacked jars. Java compares it with the time that is recorded
+     * in a class cache. The time is fixed, so that the cache of a package fits the jars no matter
+     * which copy of the program was unpacked first.
      */
     private static final FileTime FILE_TIME = FileTime.from(Instant.parse("2020-01-01T00:00:00Z"));
 
@@ -189,7 +190,8 @@ final class ProgramUnpacker implements Closeable {
     }
 
     /**
-     * Fails if a class uses one that is missing. A compiler that fails writes only some classes.
+     * Fails if a class of the program refers to another class of the program that is missing. A
+     * failed compilation writes only some of the classes.
      */
     private void requireAllClasses() throws IOException {
         for (Map.Entry<String, Content> file : classes.entrySet()) {

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
  * build or a new version can overwrite the original at any time.
  *
  * <p>A folder is named by the checksum of its program. It appears by an atomic rename and its jars
- * never change, so processes share it without a lock. The time of a folder says when it was last
- * used; running servers renew it.
+ * never change, so processes share it without a lock. The modification time of a folder says when
+ * it was last used; running servers update it.
  */
 public record UnpackedProgramCache(Path root) {
 
-    /** So many of the folders that were used last stay, however old they are. */
+    /** The number of most recently used folders that are kept, however old they are. */
     static final int MIN_FOLDERS_KEPT = 3;
 
     /** Other folders are deleted when no server has used them for this time. */
@@ -143,7 +143,7 @@ public record UnpackedProgramCache(Path root) {
         }
     }
 
-    /** Renames the folder first, so that no process finds a part of it. */
+    /** Deletes a folder. It is renamed first, so that no process finds it half deleted. */
     private void remove(Path folder) {
         try {
             Path scratch = newScratchFolder();

@@ -85,7 +85,10 @@ public final class WindowsArguments {
                         .formatted(codePage));
     }
 
-    /** Returns the words after the jar or the main class; none if a file of arguments names it. */
+    /**
+     * Returns the words after the jar or the main class. Returns none if the command line names
+     * neither, because they are in an argument file.
+     */
     private static List<String> afterProgram(List<String> words) {
         for (int i = 1; i < words.size(); i++) {
             if (words.get(i - 1).equals("-jar") || words.get(i).startsWith("dev.minidynamo.")) {
@@ -95,7 +98,10 @@ public final class WindowsArguments {
         return List.of();
     }
 
-    /** Whether these can be the arguments, if Java has taken some words for patterns of files. */
+    /**
+     * Whether Java can have turned these words into these arguments, by expanding some words as
+     * patterns of file names.
+     */
     private static boolean canExpandTo(List<String> words, String... arguments) {
         List<String> plain = words.stream().filter(MAY_BE_PATTERN.asPredicate().negate()).toList();
         return plain.size() < words.size()
@@ -119,7 +125,10 @@ public final class WindowsArguments {
                         .allMatch(i -> canArriveAs(words.get(i), arguments[i]));
     }
 
-    /** A code page keeps ASCII, and may replace each other {@code char} with another one. */
+    /**
+     * Whether a word can have become this argument by the conversion to a code page. The conversion
+     * keeps ASCII characters, and may replace any other {@code char}.
+     */
     private static boolean canArriveAs(String word, String argument) {
         return word.length() == argument.length()
                 && IntStream.range(0, word.length())

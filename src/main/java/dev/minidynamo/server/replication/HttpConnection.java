@@ -186,8 +186,7 @@ public final class HttpConnection implements AutoCloseable {
         out.write(message);
         ByteBuffer read = ByteBuffer.wrap(buffer, 0, 0);
         do {
-            // The parser still holds the answer to the previous request, or an interim answer
-            // (1xx).
+            // Forgets the answer to the previous request, or an interim answer (1xx).
             if (reader.complete) {
                 parser.reset();
                 reader.begin();
