@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The steps of a request that use the processor alone, each beside a baseline that is the plain way
- * to do it.
+ * Measures the steps of a request that need only the processor. Some have a baseline, which does
+ * the same work in the plain way.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -75,13 +75,13 @@ public class HotPathBenchmark {
         return found;
     }
 
-    /** 32 writes of 100 bytes as one message. */
+    /** Encodes 32 writes of 100 bytes as one message. */
     @Benchmark
     public byte[] encodeBatch() {
         return BatchCodec.encode(batch);
     }
 
-    /** The way back. */
+    /** Decodes the message of {@link #encodeBatch}. */
     @Benchmark
     public RequestBatch decodeBatch() throws MalformedMessageException {
         return BatchCodec.decodeRequests(encoded);
@@ -93,7 +93,7 @@ public class HotPathBenchmark {
         return encoded.clone();
     }
 
-    /** A changed entry of a leaf. */
+    /** Updates the Merkle tree after one entry of a leaf has changed. */
     @Benchmark
     public MerkleTree updateMerkleTree() {
         next++;
@@ -101,7 +101,7 @@ public class HotPathBenchmark {
         return tree;
     }
 
-    /** The newer of two cells. */
+    /** Merges two cells, of which the newer one wins. */
     @Benchmark
     public Cell merge() {
         return CellMerge.join(older, newer);

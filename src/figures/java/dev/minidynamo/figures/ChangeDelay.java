@@ -28,7 +28,7 @@ final class ChangeDelay {
         this.protocol = protocol;
     }
 
-    /** Returns the median in milliseconds, of the second half of the writes. */
+    /** Returns the median delay in milliseconds. Only the second half of the writes counts. */
     static double measure(PeerLoad store, int clients, int writes) throws Exception {
         ChangeDelay delay = new ChangeDelay(store.protocol());
         List<Socket> sockets = new ArrayList<>();
@@ -62,7 +62,10 @@ final class ChangeDelay {
         }
     }
 
-    /** Reports its first answer, and each change. */
+    /**
+     * Runs one client. It releases a permit of {@link #heard} for its first answer, and for each
+     * change.
+     */
     private void follow(Socket socket) {
         try {
             socket.setTcpNoDelay(true);
@@ -74,7 +77,7 @@ final class ChangeDelay {
                 readAndWait(socket, lines);
             }
         } catch (IOException closed) {
-            // The measurement is over, or fails for lack of this client.
+            // Either the measurement is over, or it will fail because this client hears no writes.
         }
     }
 
@@ -90,7 +93,7 @@ final class ChangeDelay {
         }
     }
 
-    /** Each value is one line. */
+    /** Follows the key by long polling. Each value is one line, so the body is read as a line. */
     private void readAndWait(Socket socket, BufferedReader lines) throws IOException {
         String etag = "\"\"";
         while (true) {

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** What clients of the others see while one of three nodes is dead, paused, slow or returns. */
+/**
+ * Measures what the clients of the other two nodes see while one of three nodes is dead, paused,
+ * slow or returning.
+ */
 @Tag("figures")
 class FailureIT {
 
@@ -53,7 +56,10 @@ class FailureIT {
         });
     }
 
-    /** What the start and the delivery cost apart: hints wait until the node has warmed. */
+    /**
+     * Measures the cost of a node's start separately from the cost of delivering its hints. The
+     * hints are held back until the node has warmed up.
+     */
     @Test
     void oneNodeIsKilledAndTakesItsHintsLater() {
         inRounds((cluster, load, rounds) -> {
@@ -128,8 +134,8 @@ class FailureIT {
     }
 
     /**
-     * The same phases several times in turn, because a machine's speed changes by the minute; a
-     * first round warms what only a failure runs, and does not count.
+     * Repeats a round of phases several times, because a machine's speed changes from minute to
+     * minute. The first round does not count; it warms up the code that runs only during a failure.
      */
     private static void inRounds(Round round) {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
@@ -184,7 +190,10 @@ class FailureIT {
         }
     }
 
-    /** Offers twice what the cluster can do, for goodput. */
+    /**
+     * Sends twice as many requests as the cluster can serve, and measures the rate of successful
+     * requests (the goodput).
+     */
     @Test
     void twiceTheCapacityIsOffered() {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A fourth node joins and leaves three times while 64 connections write and read 100,000 keys, and
- * strict clients look whether anything is lost or stale.
+ * clients with strict requests check whether anything is lost or stale.
  */
 @Tag("figures")
 class JoiningIT {
@@ -48,7 +48,9 @@ class JoiningIT {
         run(List.of("n1", "n2", "n3"), (cluster, newcomer) -> {});
     }
 
-    /** The member with the lowest name orders a change. */
+    /**
+     * Kills the new node and n1, which leads the change of the ring because it has the lowest name.
+     */
     @Test
     void theNewcomerAndWhoOrdersTheChangeAreKilledInTheMiddle() throws Exception {
         run(
@@ -90,7 +92,10 @@ class JoiningIT {
         }
     }
 
-    /** Waits until a metric is 0; returns the most seconds for which it stayed the same. */
+    /**
+     * Waits until a metric is 0. Returns the longest time, in seconds, for which the metric did not
+     * change.
+     */
     private static double awaitZero(RealCluster cluster, String metric) {
         double longest = 0;
         double before = Double.NaN;

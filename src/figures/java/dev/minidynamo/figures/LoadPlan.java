@@ -41,7 +41,7 @@ record LoadPlan(
      * A measurement.
      *
      * @param cpuMicros processor time of all nodes per operation
-     * @param syncs per operation, of the logs of those nodes that are asked
+     * @param syncs the syncs of the log per operation, on the nodes that receive the requests
      */
     record Measured(BenchResult bench, double cpuMicros, double syncs) {
 
@@ -67,7 +67,7 @@ record LoadPlan(
         return new LoadPlan(cluster.ids(), workload, 100_000, 100, 64, 3, 8, 0);
     }
 
-    /** As the agent starts its nodes. */
+    /** Plans a cluster whose nodes run like those that an agent starts. */
     static ClusterPlan plan(int nodes) {
         return RealCluster.of(nodes).jvmFlags("-XX:TieredStopAtLevel=4", "-XX:-UsePerfData");
     }
@@ -162,7 +162,10 @@ record LoadPlan(
         }
     }
 
-    /** Lets the just-in-time compiler see what is to come. */
+    /**
+     * Runs writes and then reads, so that the just-in-time compiler has compiled their code before
+     * the measurement.
+     */
     static void warm(RealCluster cluster, int seconds) {
         IntStream.range(0, 2)
                 .mapToObj(i -> of(cluster, i == 0 ? YcsbWorkload.W : YcsbWorkload.C))

@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Phases that are measured again and again in turn, and compared with the first of each round. */
+/**
+ * Measures the same phases in several rounds, and compares each phase with the first phase of its
+ * round.
+ */
 final class MeasurementRounds {
 
     private final RealCluster cluster;

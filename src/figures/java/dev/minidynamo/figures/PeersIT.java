@@ -89,7 +89,10 @@ class PeersIT {
 
     private static final Medians MEDIANS = new Medians();
 
-    /** No cluster is to train its cache in the background of a measurement. */
+    /**
+     * Creates the class cache first, so that no cluster records it in the background during a
+     * measurement.
+     */
     @BeforeAll
     static void createTheClassCache() {
         CachedProgram.options();

@@ -39,7 +39,7 @@ class StartGainsIT {
     private static final Map<String, String> NO_PROFILES =
             overriding("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
 
-    /** These options and the next have Java's default values. */
+    /** These options and those of {@link #USUAL_ORDER} restore Java's default values. */
     private static final Map<String, String> USUAL_INLINING =
             overriding("-XX:FreqInlineSize=325 -XX:InlineSmallCode=2500");
 
@@ -49,7 +49,10 @@ class StartGainsIT {
     /** The script with-cache leaves the cache out if the environment has such an option. */
     private static final Map<String, String> NO_COMMAND_CACHE = overriding("-Xshare:auto");
 
-    /** The switch sees the first option and does nothing, while Java follows the second. */
+    /**
+     * {@code OptimisingCompilerSwitch} sees the first option and does nothing, while Java obeys the
+     * second.
+     */
     private static final List<String> NO_COMPILER_SWITCH =
             List.of("-XX:CompilationMode=quick-only", "-XX:CompilationMode=default");
 

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how soon a node answers, from the jar and as in the container. It prints its figures;
- * what it asserts is processor time, which says the same on a machine that has other work.
+ * Measures how soon a node answers, from the jar and as in the container. It prints its figures,
+ * but asserts only the processor time, which does not depend on other work on the machine.
  */
 @Tag("figures")
 class StartUpIT {
@@ -31,7 +31,7 @@ class StartUpIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(8);
 
-    /** How long it took until the node answered, and how much of the processors. */
+    /** The elapsed time and the processor time until the node answered. */
     private record Start(Duration wall, Duration processor) {
 
         @Override

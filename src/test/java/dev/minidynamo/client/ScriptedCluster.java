@@ -67,10 +67,13 @@ public final class ScriptedCluster implements ClientRuntime {
     public final List<Sent> sent = new ArrayList<>();
     public long uploadedBytes;
 
-    /** One for each server. */
+    /** The release that each server runs. */
     public List<Release> releases = List.of(Release.CURRENT);
 
-    /** Each begins with the request of its number, from 0, at the server that gets this request. */
+    /**
+     * The outages, by the number of the request with which each begins, counted from 0. An outage
+     * affects the server that gets this request.
+     */
     public final Map<Integer, Outage> outages = new HashMap<>();
 
     public long bytesPerSecond = 100_000_000;

@@ -65,7 +65,10 @@ final class VirtualTime {
         return result.isDone();
     }
 
-    /** A task that is cancelled runs on, like one that waits for the standard input. */
+    /**
+     * Starts a task on a new thread. If the task is cancelled, it keeps running, like a real task
+     * that waits for the standard input.
+     */
     <T> Future<T> start(Callable<T> task) {
         CompletableFuture<T> result =
                 new CompletableFuture<>() {

@@ -61,10 +61,13 @@ class RegularTablesTest {
                     "\uFFFD",
                     "🐀");
 
-    /** One column with such a cell is also a table with another separator, below the title "id". */
+    /**
+     * A table of one column with such a cell is ambiguous. It can also be read as a table with
+     * another separator, below the title "id".
+     */
     private static final Pattern OTHER_HEADER = Pattern.compile("(?i)id\\W*[;|\t]|[;|\t]\\W*id");
 
-    /** Commas cut the lines of this table with semicolons into rows of one length. */
+    /** The seed of a table with semicolons that is regular with the comma as its separator too. */
     private static final long TWO_GRIDS_SEED = 705376;
 
     private final List<Map<String, String>> records = new ArrayList<>();
@@ -113,7 +116,8 @@ class RegularTablesTest {
             assertThat(answer.action()).contains("records kept: " + stored.size() + " of ");
         }
         if (records.getFirst().size() == 1 && table.matches("(?s).*[;|\t].*")) {
-            // Without a key, this may be a wider table below a title. A loss has to be named.
+            // Without a key, the file may be read as a wider table below a title. If records are
+            // lost that way, the answer has to say so.
             if (stored.size() < records.size()) {
                 assertThat(answers.getLast().action()).doesNotEndWith(" of " + stored.size() + ")");
             }

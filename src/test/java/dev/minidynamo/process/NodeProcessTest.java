@@ -286,7 +286,10 @@ class NodeProcessTest {
                         ProcessState.STOPPED);
     }
 
-    /** Whoever stopped the process by a signal of his own lets it run on himself. */
+    /**
+     * A process that another program has paused with a signal stays paused until that program
+     * resumes it.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
@@ -311,7 +314,7 @@ class NodeProcessTest {
         stopped.stop();
     }
 
-    /** As on Windows: to end a process is to kill it, and nothing can stop one for a while. */
+    /** Imitates Windows, where a process can be ended only by killing it, and cannot be paused. */
     @Test
     void withoutSignalsANodeEndsAtTheEndOfItsInputAndCannotBePaused() {
         OsProcessOperations windows =
@@ -385,7 +388,7 @@ class NodeProcessTest {
         assertThat(missing.view().state()).isIn(ProcessState.STOPPED, ProcessState.CRASHED);
     }
 
-    /** A process of which Java says what it says on Windows, where SIGTERM is SIGKILL. */
+    /** A process that behaves as on Windows, where a request to terminate it kills it. */
     private static final class WindowsProcess extends Process {
 
         private final Process real;

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What is left of the nodes when their agent is killed outright: nothing. */
+/** No node keeps running after its agent has been killed with SIGKILL. */
 @Tag("slow")
 class OrphanTest {
 
@@ -67,7 +67,10 @@ class OrphanTest {
         }
     }
 
-    /** Whether the helpers that start a node have given way to its own program. */
+    /**
+     * Whether the process runs the node's own program by now, and no longer one of the helpers that
+     * start it.
+     */
     private static boolean runsItsProgram(ProcessHandle node) {
         return node.info().command().orElse("").endsWith("sleep");
     }

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A replica that keeps its cells in memory, for tests of what stands before it. */
+/** A replica that keeps its cells in memory, for tests of the layers in front of it. */
 public final class MemoryReplica implements RequestHandler {
 
     public final TreeMap<Key, Cell> cells = new TreeMap<>();
 
-    /** Answers everything, if set. */
+    /** If set, the reply to every request. */
     public volatile @Nullable Reply always;
 
     /** Returns the answer to a request instead of the replica, or null. */
@@ -36,7 +36,7 @@ public final class MemoryReplica implements RequestHandler {
     /** The number of requests that were left unanswered. */
     public final AtomicInteger unanswered = new AtomicInteger();
 
-    /** Fails by a bug at everything, if set. */
+    /** If set, every request fails with an error, as if by a bug. */
     public volatile boolean buggy;
 
     @Override

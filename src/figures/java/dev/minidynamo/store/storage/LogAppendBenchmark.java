@@ -26,7 +26,10 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Durable writes to the store on a real disk; {@code waiting} of 1 is the baseline. */
+/**
+ * Measures durable writes to the store on a real disk. The baseline is the run with {@code waiting}
+ * = 1.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -60,7 +63,7 @@ public class LogAppendBenchmark {
                         });
     }
 
-    /** Removes it. */
+    /** Closes the store, and deletes its files. */
     @TearDown(Level.Trial)
     public void remove() throws IOException {
         fixture.close();

@@ -134,7 +134,10 @@ class StoreFiguresIT {
         }
     }
 
-    /** CPU time of the thread that did the recovery, which others on the machine do not change. */
+    /**
+     * Returns the CPU time of the thread that did the recovery. Unlike the elapsed time, it does
+     * not depend on other programs on the machine.
+     */
     private static long cpuNanosOfTheLogThread() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long nanos = 0;

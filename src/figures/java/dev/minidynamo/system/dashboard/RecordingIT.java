@@ -74,7 +74,7 @@ class RecordingIT {
         write();
     }
 
-    /** Goes on for so many seconds, and takes one picture at least. */
+    /** Takes screenshots for the given number of seconds, and at least one. */
     private void record(Page page, int seconds) throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         do {
@@ -85,7 +85,10 @@ class RecordingIT {
         } while (System.nanoTime() < end);
     }
 
-    /** Each frame is shown until the next one was taken, or shorter where the machine was slow. */
+    /**
+     * Writes the animation. Each frame is shown for the time until the next one was taken, but for
+     * at most {@link #MAX_MILLIS}, in case the machine was slow.
+     */
     private void write() throws IOException, InterruptedException {
         takenMillis.add(takenMillis.getLast() + MAX_MILLIS);
         List<String> command = new ArrayList<>(List.of("img2webp", "-loop", "0", "-lossy"));

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * Takes the pictures of the documentation, of a real cluster: {@code ./mvnw -Pfigures verify
  * -Dit.test=ScreenshotsIT}.
  *
- * <p>The cluster looks as a reader's own does, if the usual ports are free.
+ * <p>If the default ports are free, the pictures show the same addresses as a reader's own cluster.
  */
 @Tag("figures")
 class ScreenshotsIT {

@@ -74,7 +74,10 @@ class ClientCommandsTest extends CommandLineFixture {
         }
     }
 
-    /** A web server that says 404, or 200, to everything; it has no key to speak of. */
+    /**
+     * The stub is a web server that answers every request with the same status. Its 404 must not be
+     * reported as a missing key.
+     */
     @ParameterizedTest
     @ValueSource(ints = {200, 404, 502})
     void aServerThatIsNoNodeIsRecognised(int status) throws IOException {
@@ -294,7 +297,8 @@ class ClientCommandsTest extends CommandLineFixture {
 
     private boolean isCalledRising(int earlyMillis, int laterMillis) throws IOException {
         int printedBefore = out.toString().length();
-        // The first request only checks the address; the next five take half of the run if slow.
+        // The first request only checks the address. The next five get the early delay; if that is
+        // long, they take half of the run.
         IntUnaryOperator changingSpeed =
                 n -> {
                     LockSupport.parkNanos((n <= 6 ? earlyMillis : laterMillis) * 1_000_000L);

@@ -107,7 +107,7 @@ class ClientSimulationTest {
                 outages.stream()
                         .map(Outage::fault)
                         .anyMatch(List.of(Fault.REJECTS, Fault.LACKS_QUORUM)::contains);
-        // A client waits for a cluster only after a node has answered.
+        // A client outlasts an outage only if a node has answered before it begins.
         boolean outlasted =
                 outageMillis() < 25_000
                         && cluster.outages.keySet().stream().allMatch(request -> request > 2);
@@ -123,7 +123,8 @@ class ClientSimulationTest {
         if (run.gapMillis == 0) {
             assertThat(run.endMillis).as("the duration").isLessThan(usualMillis() + faultMillis());
         }
-        // A node that refuses gets the same lines once a second, and a limit is found by halving.
+        // Lines are sent again once a second while a node refuses them, and while the client halves
+        // its batches to find a size limit.
         long repetitions = 2 + 2L * cluster.outages.size() + Math.min(30, outageMillis() / 1_000);
         long atOnce = Math.min(bytes(), 800_000);
         assertThat(cluster.uploadedBytes)
@@ -147,7 +148,10 @@ class ClientSimulationTest {
         }
     }
 
-    /** A client cannot tell such a limit from a fault, so it meets it again and again. */
+    /**
+     * Whether the proxy closes the connection for requests that are too large. A client cannot tell
+     * this from a fault, so it runs into the limit again and again.
+     */
     private boolean closesLargeRequests() {
         return cluster.tooLargeStatus == ScriptedCluster.CLOSE && bytes() > cluster.maxBodyBytes;
     }
@@ -170,7 +174,10 @@ class ClientSimulationTest {
         return 1_000 + requests * roundTripMillis() + 3_000 * bytes() / cluster.bytesPerSecond;
     }
 
-    /** After each outage, an attempt has to end, and the batches have to grow again. */
+    /**
+     * Returns the extra time that the faults may cost. After each outage, an attempt has to end,
+     * and the batches have to grow again.
+     */
     private long faultMillis() {
         long attempt = run.timeout.toMillis() + Math.min(65_000, 5_000 + 2 * bytes());
         boolean oneServerIsWell = cluster.outages.size() < cluster.releases.size();

@@ -25,7 +25,10 @@ class CommandClientTest {
         assertThat(CommandClient.url(given)).hasToString(url);
     }
 
-    /** Each of these numbers would be looked for somewhere on the network. */
+    /**
+     * If a number such as 99999 were accepted as a host, it would be read as an IP address
+     * somewhere on the network.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -36,16 +36,19 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * An import of a random file stores nothing and advises a command, or it gives exactly the records
- * and accounts for each line. {@code -Dimport.seeds} sets the number of files, and {@code
- * -Dimport.firstSeed} chooses others.
+ * Imports random files. Each import must either store nothing and suggest a command, or store
+ * exactly the file's records and account for every line in its summary. {@code -Dimport.seeds} sets
+ * the number of files, and {@code -Dimport.firstSeed} chooses others.
  */
 @Tag("slow")
 class ImportAccountsTest extends CommandLineFixture {
 
     private static final Pattern WORD = Pattern.compile("(?:[^ ']|'[^']*')+");
 
-    /** A first record with an empty cell, and quotes with backslashes in irregular tables. */
+    /**
+     * Seeds of rare cases: a first record with an empty cell, and quotes with backslashes in
+     * irregular tables.
+     */
     private static final long[] RARE_SEEDS = {2102, 2474, 4001, 8518, 708532};
 
     private static TestNode node;

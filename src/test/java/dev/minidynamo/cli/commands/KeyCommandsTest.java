@@ -267,7 +267,8 @@ class KeyCommandsTest extends CommandLineFixture {
                                 .collect(Collectors.joining());
         System.setIn(new ByteArrayInputStream(table.getBytes(StandardCharsets.UTF_8)));
         assertThat(atNode("import", "--key=id")).as("%s", err).isZero();
-        // The larger table fills the memory within row 17.
+        // With the larger table, the memory for the pipe becomes full within row 17, and the rest
+        // goes to a temporary file.
         for (String id : List.of("1", "17", "18")) {
             assertThat(printedBy("get", id)).isEqualTo("{\"id\":\"%s\",\"text\":\"%s\"}", id, cell);
         }

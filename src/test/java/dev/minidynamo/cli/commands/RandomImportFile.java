@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * A random table or file of JSON, with the additions that real files have, and the records that it
- * stands for.
+ * A random table or JSON file, with the irregularities that real files have, and the records that
+ * an import should find in it.
  */
 final class RandomImportFile {
 
@@ -33,7 +33,7 @@ final class RandomImportFile {
     /** The JSON of each record, by its id. A later record has replaced an earlier one. */
     final Map<String, String> records = new LinkedHashMap<>();
 
-    /** The lines of a table that are not blank, or the objects of JSON. */
+    /** The number of lines in a table that are not blank, or the number of objects in JSON. */
     int units;
 
     /** Whether something is in the file that the summary has to mention. */

@@ -112,7 +112,10 @@ class LauncherIT {
         assertThat(exitStatus()).isZero();
     }
 
-    /** There a jar's URL cannot tell its name from what is in it. */
+    /**
+     * In the URL of a jar, "!/" separates the jar's path from the entry in it. Such a folder makes
+     * the URL ambiguous.
+     */
     @Test
     void theFolderOfTheJarMayEndInAnExclamationMark() throws Exception {
         Path jar = Files.createDirectory(folder.resolve("wow!")).resolve("mini-dynamo.jar");

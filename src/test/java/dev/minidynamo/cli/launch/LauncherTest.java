@@ -75,7 +75,7 @@ class LauncherTest {
         assertThat(longGone.await(20, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** A process to be killed. It would end by itself, should the test not come to that. */
+    /** A process for the test to kill. It ends by itself if the test fails before that. */
     static final class Sleeper {
 
         private Sleeper() {}

@@ -17,7 +17,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Calls the program: arguments in, exit status and words out. */
+/** Runs the program with arguments, and captures its exit status and its output. */
 public abstract class CommandLineFixture {
 
     protected final StringWriter out = new StringWriter();
@@ -27,7 +27,10 @@ public abstract class CommandLineFixture {
 
     private final InputStream input = System.in;
 
-    /** The input of a test's process belongs to the build, which never ends it. */
+    /**
+     * Gives commands an empty input. The real standard input of a test belongs to the build, and
+     * never ends.
+     */
     @BeforeEach
     protected void typeNothing() {
         System.setIn(InputStream.nullInputStream());

@@ -98,7 +98,10 @@ class RefusedThreadTest {
         }
     }
 
-    /** A bean that takes a failed request for a node that is down, as a health check does. */
+    /**
+     * A bean whose request fails because of a refused thread. Like a health check, it concludes
+     * that the node is down.
+     */
     static final class RequestWithoutThread {
         RequestWithoutThread() throws IOException {
             try (var node = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
@@ -115,7 +118,7 @@ class RefusedThreadTest {
                     new TimeLimitedHttpClient(timeout, null)
                             .send(request, HttpResponse.BodyHandlers.discarding(), timeout);
                 } catch (IOException down) {
-                    // The start would wait for this node forever.
+                    // A real start would now wait forever for this node.
                 }
             }
         }

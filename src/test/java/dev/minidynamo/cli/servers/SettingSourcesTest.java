@@ -57,7 +57,10 @@ class SettingSourcesTest {
              "nodes": [{"id": "a", "addr": "h:1"}, {"id": "b", "addr": "h:2"}, {"id": "c", "addr": "h:3"}]}
             """;
 
-    /** The value is a list for a setting that takes several texts, which are then its elements. */
+    /**
+     * A setting, its text, and the value that the program should then have. For a setting that
+     * takes several texts, the value is the list of these texts.
+     */
     private record Row(String name, String text, Object value) {
         Row(String name, String text) {
             this(name, text, text);
@@ -157,8 +160,8 @@ class SettingSourcesTest {
     @ParameterizedTest
     @MethodSource("rows")
     void anEmptyValueIsTheDefault(Row row) throws Exception {
-        // The default of a field is its value in nodes.json. Only a variable may be empty by
-        // chance.
+        // A setting that is a field of nodes.json has its value there as the default. It is tested
+        // only as a variable, because only a variable can be empty by accident.
         List<Way> ways =
                 FIELDS.contains(row)
                         ? List.of(Way.VARIABLE)

@@ -16,7 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.ToIntFunction;
 
-/** A proxy before one node, which a test can make silent, strict about sizes, or older. */
+/**
+ * A proxy in front of one node. A test can make it drop answers, refuse large requests, or imitate
+ * an older release.
+ */
 public final class UnreliableProxy implements AutoCloseable {
 
     /** A write or a batch as it has arrived. */
@@ -25,15 +28,18 @@ public final class UnreliableProxy implements AutoCloseable {
     final List<Write> writes = new CopyOnWriteArrayList<>();
 
     /**
-     * Returns the status with which to answer a write instead of the node: -1 for none, 0 to pass
-     * it on.
+     * Decides how the proxy handles a write. It returns a status with which the proxy answers
+     * itself, -1 for no answer, or 0 to pass the write on to the node.
      */
     volatile ToIntFunction<Write> instead = _ -> 0;
 
     /** The same for OPTIONS. */
     volatile int insteadOfOptions;
 
-    /** Whether the node's answers lose the time, as those of an older release. */
+    /**
+     * Whether the proxy removes the cluster's time from the node's answers, so that they look like
+     * those of an older release.
+     */
     volatile boolean older;
 
     private final int nodePort;

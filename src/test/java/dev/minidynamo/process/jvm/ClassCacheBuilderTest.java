@@ -20,7 +20,10 @@ class ClassCacheBuilderTest {
 
     @TempDir Path folder;
 
-    /** Java reports no free space for a file that does not exist, except on Windows. */
+    /**
+     * A missing jar imitates a full disk, because Java reports no free space for a file that does
+     * not exist, except on Windows.
+     */
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void withoutRoomNothingIsRecordedButAnInterruptedTrainingIsDeleted() throws IOException {

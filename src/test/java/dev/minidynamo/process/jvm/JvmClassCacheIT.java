@@ -59,7 +59,7 @@ class JvmClassCacheIT {
                 .anyMatch(line -> line.endsWith(".MainCommand source: shared objects file"));
     }
 
-    /** Without {@code -Xms}, the first heap would be too small for the objects of the cache. */
+    /** Without {@code -Xms}, the initial heap would be too small for the objects in the cache. */
     @Test
     void theFixedOptionsLetTheCacheFitUnderASmallMemoryLimit() throws IOException {
         List<String> command =

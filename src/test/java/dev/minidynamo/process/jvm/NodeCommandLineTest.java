@@ -70,7 +70,10 @@ class NodeCommandLineTest {
         assertThat(NodeCommandLine.heapOn(gibibytes << 30)).isEqualTo(heap);
     }
 
-    /** P12, with {@code HeapIT}, which shows what the flag does. */
+    /**
+     * Part of promise P12. This test checks that a node gets the flag, and {@code HeapIT} checks
+     * what the flag does.
+     */
     @Test
     void aNodeWhoseHeapIsExhaustedEnds() {
         assertThat(NodeCommandLine.jvmFlags("256m", 2)).contains("-XX:+ExitOnOutOfMemoryError");

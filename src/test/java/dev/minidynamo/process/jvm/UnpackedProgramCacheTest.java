@@ -82,7 +82,8 @@ class UnpackedProgramCacheTest {
     }
 
     /**
-     * Otherwise the class cache of a package would not fit the copy that its plain jar has made.
+     * Java compares these times with those in a class cache. If they varied, the cache of a package
+     * would not fit a copy that was unpacked at another time.
      */
     @Test
     void theUnpackedJarsHaveTheSameTimeWheneverTheyAreUnpacked() throws IOException {

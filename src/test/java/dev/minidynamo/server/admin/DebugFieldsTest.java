@@ -89,7 +89,10 @@ class DebugFieldsTest {
                 .allMatch(name -> fields.stream().anyMatch(field -> covers(name, field)));
     }
 
-    /** A row may explain a list or an object as a whole. */
+    /**
+     * Whether a documented name covers a field. The name of a list or an object covers all fields
+     * inside it.
+     */
     private static boolean covers(String name, String field) {
         return field.equals(name) || field.startsWith(name + ".") || field.startsWith(name + "[]");
     }

@@ -10,10 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What a node holds back for somebody who may be gone when the time is over. */
+/** A temporary setting ends by itself, even if the program that made it is gone. */
 class TimedSwitchTest {
 
-    /** Timers that run when the test says so, by their delays in milliseconds. */
+    /** The pending timers, by their delays in milliseconds. The test runs them itself. */
     private final Map<Long, Runnable> timers = new LinkedHashMap<>();
 
     private final AtomicBoolean state = new AtomicBoolean(true);

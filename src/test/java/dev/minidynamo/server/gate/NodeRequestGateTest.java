@@ -24,7 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 
-/** Who is let in, over a raw socket. */
+/** Tests over a raw socket which requests the gate lets in. */
 class NodeRequestGateTest {
 
     private static final String SECRET = "Authorization: Bearer s3cret\r\n";

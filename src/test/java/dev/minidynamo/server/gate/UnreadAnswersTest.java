@@ -46,7 +46,10 @@ class UnreadAnswersTest {
         return RawHttp.send(node.port(), method, "/kv/" + key, "", new byte[bytes]);
     }
 
-    /** Asks so often on one connection that the system cannot hold the answers for the client. */
+    /**
+     * Sends so many requests on one connection that the answers do not fit into the buffers of the
+     * operating system.
+     */
     private void askAndDoNotRead() throws IOException {
         RawHttp.Kept client = new RawHttp.Kept(node.port());
         held.add(client);

@@ -8,7 +8,10 @@ import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
 
-/** What a client learns that asks by the date of the value that it has. */
+/**
+ * Tests the answers to a client that sends the {@code Last-Modified} date of its value as a
+ * condition.
+ */
 class LastModifiedTest {
 
     private static final int CLOCKS_DIFFER_BY_MILLIS = 900;

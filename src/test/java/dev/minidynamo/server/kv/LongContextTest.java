@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** Each write without a read may add an entry to a cart's context until the cart is quiet. */
+/**
+ * The context of a cart can become long: while writes keep coming, each write without a read may
+ * add an entry to it.
+ */
 class LongContextTest extends AbstractOneNodeTest {
 
     @ParameterizedTest

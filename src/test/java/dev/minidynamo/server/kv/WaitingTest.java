@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The parameter {@code wait} at one node that has eight connections and two operations. */
+/**
+ * Tests the parameter {@code wait} at one node that allows only eight connections and two
+ * concurrent operations.
+ */
 class WaitingTest {
 
     private static final ApiOptions SMALL =
@@ -104,7 +107,9 @@ class WaitingTest {
                 .isEqualTo(status);
 
         RawHttp.Kept unchanged = begin(node, target + "&wait=30", has(etag));
-        get(target, ""); // Ends after the first read of that client, which the jump would time out.
+        // This read ends after the first read of the waiting client. Otherwise, advancing the clock
+        // could make that read time out.
+        get(target, "");
         node.advance(Duration.ofSeconds(30));
         RawHttp.Answer late = unchanged.answer(true);
         RawHttp.Kept waiting = begin(node, target + "&wait=60", has(etag));
@@ -137,7 +142,7 @@ class WaitingTest {
     @Test
     void anEmptyTagIsNoCondition() throws IOException {
         RawHttp.Kept waiting = begin(node, "/kv/later?wait=60", has("\"\""));
-        get("/kv/later", ""); // Ends after the first read of that client.
+        get("/kv/later", ""); // returns after the waiting client's first read
 
         put("later");
 
@@ -154,7 +159,7 @@ class WaitingTest {
                 .as("a tag overrides the date")
                 .isEqualTo(200);
         RawHttp.Kept waiting = begin(node, "/kv/dated?wait=60", since);
-        get("/kv/dated", ""); // Ends after the first read of that client.
+        get("/kv/dated", ""); // returns after the waiting client's first read
 
         put("dated");
 
@@ -196,7 +201,7 @@ class WaitingTest {
         RawHttp.Kept first = begin(node, target, multipart);
         RawHttp.Kept json = begin(node, target, known);
         RawHttp.Kept second = begin(node, target, multipart);
-        get("/kv/cart/forms", ""); // Ends after the first reads of these clients.
+        get("/kv/cart/forms", ""); // returns after the waiting clients' first reads
 
         put("cart/forms");
 

@@ -17,10 +17,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** What is done every second about the connections of a node. */
+/** Tests the check for idle connections, which a node runs every second. */
 class ConnectionLimiterTest {
 
-    /** What a sweep throws ends the node. */
+    /** An exception in this check would end the node. */
     @Test
     void aConnectionThatAnotherThreadIsClosingDisturbsNoSweep() throws IOException {
         ConnectionLimiter connections =

@@ -168,7 +168,8 @@ class KeptConnectionsTest {
             send(writer, read); // the node now watches this connection
             writer.send(whole.substring(0, whole.length() - value.length()));
             for (String piece : pieces) {
-                // One thread serves both connections, so it has met the earlier piece by now.
+                // One thread serves both connections, so once this read is answered, the node has
+                // received the previous piece.
                 assertThat(send(reader, read).status()).isEqualTo(404);
                 writer.send(piece);
             }
@@ -284,7 +285,9 @@ class KeptConnectionsTest {
             send(resting, request("GET", "/kv/a", "", ""));
             await().pollInterval(Duration.ofMillis(500))
                     .until(() -> {
-                        node.advance(Duration.ofMillis(20_000)); // since the node knows of it
+                        // Repeated, because the time counts only from when the node has noticed the
+                        // connection.
+                        node.advance(Duration.ofMillis(20_000));
                         return silent.ended();
                     });
             assertThat(resting.ended()).isFalse();

@@ -89,7 +89,10 @@ class ExposedEndpointsTest {
         assertThat(LoggerFactory.getLogger("tried").isTraceEnabled()).isTrue();
     }
 
-    /** A request would create it while the event loop may wait for another bean. */
+    /**
+     * If the controller were lazy, a request would create it and wait for the event loop, while the
+     * loop may itself be waiting for another bean.
+     */
     @Test
     void aControllerThatWaitsForTheEventLoopIsNeverLazy() {
         assertThat(context.getBeanFactory().getBeanDefinition("localCopiesController").isLazyInit())

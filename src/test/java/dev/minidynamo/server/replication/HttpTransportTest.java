@@ -195,7 +195,8 @@ class HttpTransportTest {
             waiting.add(node.send(N2, write(i), Priority.CLIENT, 10_000));
         }
         gated = false;
-        first(node.ping(N2, 10_000)); // meanwhile another batch of writes would have come
+        // During this ping, a second batch of writes would have arrived if it had been sent.
+        first(node.ping(N2, 10_000));
         assertThat(writesByBatch()).containsExactly(1);
 
         gate.countDown();
@@ -322,7 +323,10 @@ class HttpTransportTest {
         assertThat(batches).hasSize(1);
     }
 
-    /** So the end of a request's time meets the thread that sends at any of its steps. */
+    /**
+     * The timeouts vary from 0 to 3 ms, so that requests time out at every step of the sending
+     * thread.
+     */
     @Test
     void everyRequestIsAnsweredOnceWhateverIsGivenUpMeanwhile() throws InterruptedException {
         List<BlockingQueue<Reply>> all = new ArrayList<>();

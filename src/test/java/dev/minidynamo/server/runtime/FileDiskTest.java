@@ -357,7 +357,10 @@ class FileDiskTest {
                 .hasMessageContainingAll("a.tmp -> a: access is denied", "virus scanner");
     }
 
-    /** As on Windows. A file system in a zip file is like it. */
+    /**
+     * Windows does not let a directory be opened. The file system of a zip file behaves in the same
+     * way, and stands in for it.
+     */
     @Test
     void aFileSystemThatLetsNoDirectoryBeOpenedServesAsWell() throws IOException {
         URI zip = URI.create("jar:" + directory.resolve("disk.zip").toUri());
@@ -438,7 +441,8 @@ class FileDiskTest {
 
     @Test
     void theSystemIsAskedHowItWordsAnError() {
-        // The words are in the system's language. Linux gives them for a write to this device.
+        // The message is in the system's language. Linux reports "no space left" for every write to
+        // this device.
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
         assertThatThrownBy(() -> Files.write(full, new byte[1]))
