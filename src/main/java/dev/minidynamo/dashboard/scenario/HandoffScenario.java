@@ -135,7 +135,7 @@ final class HandoffScenario implements Scenario.Script {
         steps.add(
                 new ScenarioStep(
                         "Try to write new values in strict mode",
-                        "In strict mode, only owners count toward W. So clients cannot write these keys until an owner returns, although %s is up."
+                        "In strict mode, only owners count toward W. So strict writes of these keys fail until an owner returns, although %s is up."
                                 .formatted(fallback),
                         this::writeStrictly));
         steps.add(

@@ -46,7 +46,7 @@ final class ScenarioCatalog {
                                     + " nodes are back.",
                             List.of("P2", "P3"),
                             40,
-                            "quorums",
+                            "why",
                             QuorumLossScenario::new),
                     new Scenario(
                             "cold-keys",

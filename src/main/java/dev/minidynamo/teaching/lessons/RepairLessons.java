@@ -32,8 +32,7 @@ final class RepairLessons {
         missWrite(script);
         script.step(
                 "A hint can be lost: it expires in a long outage, or its node runs out of room or"
-                    + " loses its disk. This lesson deletes it. When {3} can be reached again, it"
-                    + " keeps soup.");
+                    + " loses its disk. This lesson deletes the hint. So {3} still has soup when it can be reached again.");
         script.cut(3, false);
         script.dropHints(3);
         script.run(1_500);

@@ -196,6 +196,21 @@ class LessonClaimsTest {
     }
 
     @Test
+    void withoutHeartbeatsNoNodeNoticesThePauseOrTheCutLink() {
+        assertThat(beliefs(run("lesson=failure-detection"))).contains("suspect", "down");
+        assertThat(beliefs(run("lesson=failure-detection&without=HEARTBEATS")))
+                .contains("up")
+                .doesNotContain("suspect", "down");
+    }
+
+    private static List<String> beliefs(Recording run) {
+        return run.states().stream()
+                .flatMap(state -> state.beliefs().stream())
+                .map(RecordedNodeState.PeerView::word)
+                .toList();
+    }
+
+    @Test
     void aTrialWithOtherSettingsDoesNotClaimTheConclusion() {
         Recording run = run("lesson=keys&vnodes=9&without=HINTS&do=0ms:kill:n5");
 
