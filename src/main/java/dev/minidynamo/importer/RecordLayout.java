@@ -10,7 +10,9 @@ interface RecordLayout {
     /** Returns what the file is, such as "a table with semicolons". */
     String description();
 
-    /** Returns the columns of a table, or the fields of the first record that can be a key. */
+    /**
+     * Returns the names from which the key can be chosen: the columns of a table, or the fields of the first JSON record that are neither objects nor arrays.
+     */
     List<String> fields();
 
     /** Returns "column" or "field". */

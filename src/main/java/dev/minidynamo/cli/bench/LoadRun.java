@@ -202,7 +202,7 @@ public final class LoadRun {
     }
 
     /**
-     * Reports progress for a time, and returns the ratio of the rates in its second and first half.
+     * Reports progress until {@code time} has passed. Returns the throughput of the second half of this time, divided by the throughput of the first half.
      */
     private double reportProgress(String label, Duration time) throws InterruptedException {
         long from = System.nanoTime();

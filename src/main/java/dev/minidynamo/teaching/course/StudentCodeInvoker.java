@@ -27,7 +27,9 @@ import java.util.function.Supplier;
  */
 final class StudentCodeInvoker {
 
-    /** Counted in processor time, so that neither a busy machine nor a breakpoint reaches it. */
+    /**
+     * The time limit of one call. It counts processor time, so that a call does not exceed it just because the machine is busy or a debugger has paused the call.
+     */
     private static final Duration MAX_CALL_TIME = Duration.ofSeconds(2);
 
     /** Notices a waiting thread soon, and takes little time from a working one. */

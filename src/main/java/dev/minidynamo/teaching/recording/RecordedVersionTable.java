@@ -245,7 +245,9 @@ public final class RecordedVersionTable {
         return value.length < Integer.BYTES ? "…" : numbered(ByteBuffer.wrap(value).getInt());
     }
 
-    /** Returns the text for the value that a request of a scenario writes, such as "#12". */
+    /**
+     * Returns the text for the value that a request of a scenario writes, such as "#12", or "s12" if the request must succeed.
+     */
     public static String numbered(int id) {
         return id < PlanStep.Request.SERVED ? "#" + id : "s" + id % PlanStep.Request.SERVED;
     }

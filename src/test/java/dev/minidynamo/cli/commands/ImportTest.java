@@ -31,7 +31,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** What {@code import} says to lines that are wrong, and to a cluster that does not take them. */
+/**
+ * Tests how {@code import} handles invalid lines, converted or compressed files, and a cluster that refuses writes.
+ */
 @Tag("slow")
 class ImportTest extends CommandLineFixture {
 

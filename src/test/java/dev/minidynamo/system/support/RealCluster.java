@@ -250,7 +250,9 @@ public final class RealCluster implements AutoCloseable {
         folder.write("nodes.json", plan.nodesJson(ports));
     }
 
-    /** Lets a node that has joined start from nodes.json from now on. */
+    /**
+     * Makes a node that has joined use nodes.json instead of {@code --join}, from its next start on.
+     */
     public void startFromNodesFile(String id) {
         launcher.forgetJoin(id);
     }

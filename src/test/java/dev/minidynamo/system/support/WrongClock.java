@@ -34,7 +34,9 @@ public final class WrongClock {
                 "0"); // or every wait of the process lasts longer
     }
 
-    /** Where distributions put the library; without it the test is skipped, and says so. */
+    /**
+     * Returns the path of libfaketime below /usr/lib. Skips the test if the library is missing.
+     */
     private static String library() {
         try (Stream<Path> files = Files.find(Path.of("/usr/lib"), 3, WrongClock::isLibrary)) {
             return files.map(Path::toString)

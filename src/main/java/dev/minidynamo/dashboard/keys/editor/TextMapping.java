@@ -54,7 +54,7 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
     private static final String RETURN_SYMBOL = "␍";
 
     /**
-     * Returns the text of a value, or null if it is not text, or no mapping gives its bytes back.
+     * Returns a value as text, with its mapping. Returns null if the value is not text, or if no mapping converts the text back to the same bytes.
      */
     static @Nullable Shown show(byte[] bytes, String type) {
         String decoded = ValueTextDecoder.decode(bytes, type);

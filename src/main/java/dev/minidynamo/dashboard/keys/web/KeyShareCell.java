@@ -33,7 +33,9 @@ public record KeyShareCell(
         }
     }
 
-    /** {@code percent} is empty if the bar is full. */
+    /**
+     * {@code percent} is empty if the bar is full, or if it shows what a stopped node has missed.
+     */
     public record Bar(long current, long owned, String percent) {}
 
     static List<KeyShareCell> all(List<NodeHead> nodes, KeyCount count, boolean folder) {

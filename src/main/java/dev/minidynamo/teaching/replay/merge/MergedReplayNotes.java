@@ -36,7 +36,9 @@ public record MergedReplayNotes(
     public record Run(
             NodeId node, int process, long firstMicros, long lastMicros, List<Long> readMicros) {}
 
-    /** Orders the notes about the keys for which {@code isShown} is true, and those about none. */
+    /**
+     * Merges the notes of all processes in the order of time. Leaves out the notes about keys for which {@code isShown} is false.
+     */
     public static MergedReplayNotes of(CollectedReplayNotes collected, Predicate<Key> isShown) {
         List<CollectedReplayNotes.Notes> processes = collected.processes();
         SenderReceiverNoteMatcher calls = new SenderReceiverNoteMatcher(processes, isShown);
