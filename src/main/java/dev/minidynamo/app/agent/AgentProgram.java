@@ -1,6 +1,5 @@
 package dev.minidynamo.app.agent;
 
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.members.StartupMembership;
@@ -73,7 +72,7 @@ public final class AgentProgram extends ServerProgram<AgentProgram.Startup> {
     }
 
     public AgentProgram(CommandLineFlags flags) {
-        super(flags, Program.OTHER, Application.class);
+        super(flags, Application.class);
     }
 
     @Override

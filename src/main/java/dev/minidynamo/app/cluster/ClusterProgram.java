@@ -1,6 +1,5 @@
 package dev.minidynamo.app.cluster;
 
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.console.DashboardApplication;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.environment.EmptyClusterVariable;
@@ -38,7 +37,12 @@ public final class ClusterProgram extends ServerProgram<Startup> {
             LocalCluster local, StartFacts facts, StartPlan plan, NodeProcessLauncher nodes) {}
 
     public ClusterProgram(CommandLineFlags flags) {
-        super(flags, Program.CLUSTER, DashboardApplication.class);
+        super(flags, DashboardApplication.class);
+    }
+
+    @Override
+    protected boolean isWholeCluster() {
+        return true;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.minidynamo.app.console;
 
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.console.DashboardApplication.Startup;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
@@ -20,7 +19,7 @@ import org.springframework.context.support.GenericApplicationContext;
 public final class ConsoleProgram extends ServerProgram<Startup> {
 
     public ConsoleProgram(CommandLineFlags flags) {
-        super(flags, Program.OTHER, DashboardApplication.class);
+        super(flags, DashboardApplication.class);
     }
 
     @Override

@@ -28,21 +28,27 @@ import java.util.function.Consumer;
  *   <li>Values that a step derives from the sources below, such as a path with its {@code ~}
  *       expanded, or {@code server.port} from {@code --listen}.
  *   <li>The command line. {@link CommandLineFlags} turns {@code --sync} into {@code dynamo.sync}.
+ *   <li>The JSON in the variable {@code SPRING_APPLICATION_JSON}.
  *   <li>Java's system properties, such as {@code -Ddynamo.sync}.
  *   <li>Environment variables, such as {@code DYNAMO_SYNC}.
  *   <li>The user's {@code application.yaml}.
  *   <li>The jar's {@code application.properties}.
  *   <li>Defaults that a step adds, such as those of the container image.
- *   <li>{@code nodes.json}, whose field {@code n} is the property {@code dynamo.n}.
+ *   <li>{@code nodes.json}, or the {@code DefaultCluster} in its place. It has only the fields that
+ *       describe the cluster: for example, its field {@code n} is the property {@code dynamo.n}.
  *   <li>The defaults in the record {@link Settings}, or Spring Boot's own defaults.
  * </ol>
  *
+ * <p>An empty value selects a setting's default, and hides the sources below it. For the fields of
+ * {@code nodes.json}, an empty variable is skipped instead.
+ *
  * <h2>What a node inherits</h2>
  *
- * <p>A node that a dashboard or an agent starts runs all steps itself, so it inherits none of their
- * results. It gets its parent's variables, reads the same files, and gets most of its parent's
- * flags ({@link CommandLineFlags#inherited}) and system properties ({@code
- * InheritedSystemProperties}). {@code NodeArguments} adds its own flags, such as {@code --id}.
+ * <p>A node that a dashboard or an agent starts runs all steps itself. It gets its parent's
+ * variables, reads the same files, and gets most of its parent's flags ({@link
+ * CommandLineFlags#inherited}) and system properties ({@code InheritedSystemProperties}). {@code
+ * NodeArguments} adds the flags that the parent has decided, such as {@code --id}, {@code --config}
+ * and {@code --data-dir}. Only through these flags do the parent's steps affect the node.
  *
  * <h2>The order of the steps</h2>
  *
@@ -51,19 +57,16 @@ import java.util.function.Consumer;
  *       spring.factories}.
  *   <li>Spring Boot reads {@code application.yaml}, runs {@link AfterFiles}, and opens the log.
  *   <li>{@code ServerProgram} calls {@link #beforeBeans}, which creates the {@link Settings}.
- *   <li>The program's {@code prepare} adds what depends on the cluster: first an old name of the
- *       cluster ({@link EmptyClusterVariable#keepOldName}), then {@code nodes.json} ({@code
- *       NodesFile.read}), and then the server's address ({@link ListenAddressResolver#set}).
+ *   <li>The program's {@code prepare} runs those of the following steps that it needs:
+ *       <ol>
+ *         <li>{@link EmptyClusterVariable#keepOldName} keeps an old name of the cluster.
+ *         <li>{@code NodesFile.read} adds {@code nodes.json}.
+ *         <li>{@link ApiProperties#applyTo} removes the properties that a node ignores.
+ *         <li>{@link ListenAddressResolver#set} sets the server's address.
+ *       </ol>
  * </ol>
  */
 public final class EnvironmentSteps {
-
-    /** The program that starts. A single node and a whole cluster have defaults of their own. */
-    public enum Program {
-        NODE,
-        CLUSTER,
-        OTHER
-    }
 
     private EnvironmentSteps() {}
 
@@ -92,15 +95,14 @@ public final class EnvironmentSteps {
     public static Settings beforeBeans(
             ConfigurableEnvironment env,
             CommandLineFlags flags,
-            Program program,
+            boolean wholeCluster,
             Consumer<String> log) {
         // Read the settings.
-        addDefaults(env, "image", ImageDefaults.of(flags, program == Program.CLUSTER));
+        addDefaults(env, "image", ImageDefaults.of(flags, wholeCluster));
         List<String> warnings = new ArrayList<>(UnknownSettingsCheck.check(env));
         Settings settings = SettingsBinder.bind(env, Settings.class);
 
-        // Warn of mistakes, and remove what the server cannot obey. No later step sees a removed
-        // property, so each property causes only one warning.
+        // Warn of mistakes, and remove the properties that the server cannot obey.
         warnings.addAll(ListenAddressResolver.ignoreForeignPorts(env));
         warnings.addAll(SettingWarnings.ofRisks(env));
         warnings.addAll(SettingWarnings.ofUnused(settings, env));
@@ -113,9 +115,6 @@ public final class EnvironmentSteps {
         // Add what this kind of process needs.
         addDefaults(env, "health groups", HealthGroups.validation(env));
         override(env, "probes", HealthGroups.probes(env, /* node= */ !settings.id().isEmpty()));
-        if (program == Program.NODE) {
-            ApiProperties.applyTo(env);
-        }
         return settings;
     }
 

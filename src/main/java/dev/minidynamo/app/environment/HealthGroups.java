@@ -95,7 +95,7 @@ final class HealthGroups {
     }
 
     private static Stream<String> memberLists(ConfigurableEnvironment environment) {
-        return MEMBER_LISTS.givenIn(environment).stream()
+        return MEMBER_LISTS.namesIn(environment.getPropertySources().stream()).stream()
                 .map(name -> environment.getProperty(name, ""));
     }
 }

@@ -48,13 +48,12 @@ public final class PropertyGroup {
 
     /** Returns the properties that the user has set, as the user has spelled them. */
     public List<String> givenIn(ConfigurableEnvironment environment) {
-        return environment.getPropertySources().stream()
-                .filter(source -> !ProductDefaults.isSource(source))
-                .flatMap(PropertyGroup::names)
-                .filter(contains)
-                .distinct()
-                .sorted()
-                .toList();
+        return namesIn(environment.getPropertySources().stream().filter(source -> !ProductDefaults.isSource(source)));
+    }
+
+    /** Returns the properties of this group that the sources have, as they are spelled there. */
+    List<String> namesIn(Stream<PropertySource<?>> sources) {
+        return sources.flatMap(PropertyGroup::names).filter(contains).distinct().sorted().toList();
     }
 
     /** Removes the properties from all sources. */

@@ -1,6 +1,5 @@
 package dev.minidynamo.app.lessons;
 
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.inuse.InUseCheck;
 import dev.minidynamo.app.setup.BrowserServer;
 import dev.minidynamo.app.setup.CommonConfiguration;
@@ -51,7 +50,7 @@ public final class LessonsProgram extends ServerProgram<TlsSettings> {
     }
 
     public LessonsProgram(CommandLineFlags flags) {
-        super(flags, Program.OTHER, Application.class);
+        super(flags, Application.class);
     }
 
     @Override

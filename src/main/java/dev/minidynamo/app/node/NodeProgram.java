@@ -1,6 +1,5 @@
 package dev.minidynamo.app.node;
 
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.app.environment.ApiProperties;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.inuse.InUseCheck;
@@ -94,7 +93,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
     }
 
     public NodeProgram(CommandLineFlags flags) {
-        super(flags, Program.NODE, NodeApplication.class, Beans.class);
+        super(flags, NodeApplication.class, Beans.class);
     }
 
     @Override
@@ -124,6 +123,7 @@ public final class NodeProgram extends ServerProgram<NodeProgram.Startup> {
         warnOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
         checkActuator(context.getEnvironment());
+        ApiProperties.applyTo(context.getEnvironment());
         ListenAddressResolver.set(context, listen, tls);
         PortCheck.addTo(context, PortRequirements.of(tls, !isAlone(settings, membership)));
         return new Startup(membership, tls, openDataDirectory(settings.dataOf(self), self, inUse));

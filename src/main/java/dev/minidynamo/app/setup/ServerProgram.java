@@ -7,7 +7,6 @@ import dev.minidynamo.app.environment.ImageDefaults;
 import dev.minidynamo.app.environment.ListenAddressResolver;
 import dev.minidynamo.app.environment.SettingWarnings;
 import dev.minidynamo.app.environment.EnvironmentSteps;
-import dev.minidynamo.app.environment.EnvironmentSteps.Program;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.config.CommandException;
 import dev.minidynamo.config.CommandLineFlags;
@@ -42,12 +41,10 @@ public abstract class ServerProgram<S> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProgram.class);
 
     protected final CommandLineFlags flags;
-    private final Program program;
     private final Class<?>[] sources;
 
-    protected ServerProgram(CommandLineFlags flags, Program program, Class<?>... sources) {
+    protected ServerProgram(CommandLineFlags flags, Class<?>... sources) {
         this.flags = flags;
-        this.program = program;
         this.sources = sources.clone();
     }
 
@@ -56,6 +53,11 @@ public abstract class ServerProgram<S> {
 
     /** Finishes the start once the server accepts connections. */
     protected abstract void started(S startup, ApplicationContext context);
+
+    /** Whether the program runs a whole cluster, which has other defaults in the image. */
+    protected boolean isWholeCluster() {
+        return false;
+    }
 
     /** Starts the application with the flags as properties. It keeps running after this call. */
     public final void run() {
@@ -75,7 +77,7 @@ public abstract class ServerProgram<S> {
 
     /** Prepares an application whose beans do not exist yet. */
     public final S initialize(GenericApplicationContext context) {
-        Settings settings = EnvironmentSteps.beforeBeans(context.getEnvironment(), flags, program, LOG::warn);
+        Settings settings = EnvironmentSteps.beforeBeans(context.getEnvironment(), flags, isWholeCluster(), LOG::warn);
         SecretLogFilter.install(settings);
         ThreadLimitLogFilter.install();
         context.getBeanFactory().registerSingleton("settings", settings);
