@@ -17,7 +17,7 @@ import java.util.List;
 @Configuration(proxyBeanMethods = false)
 class DashboardHealthIndicators {
 
-    /** Whether every key can be read and written at this port. */
+    /** Reports whether every key can be read and written through the dashboard's port. */
     @Bean
     HealthIndicator clusterHealthIndicator(ClusterPoller poller) {
         return () -> cluster(poller.snapshot());
@@ -76,8 +76,8 @@ class DashboardHealthIndicators {
     }
 
     /**
-     * A dashboard becomes ready when it first serves keys. It stays so, because its page is needed
-     * most while nodes are down.
+     * Reports whether the dashboard is ready. It becomes ready when it first serves keys. It stays
+     * ready even if nodes fail later, because its page is needed most while nodes are down.
      */
     static final class Readiness implements HealthIndicator {
 

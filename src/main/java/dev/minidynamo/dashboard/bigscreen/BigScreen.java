@@ -31,8 +31,9 @@ import java.util.stream.Stream;
  *     keys or logs
  * @param chosen whether a link or the console has named this key. If not, the screen follows the
  *     most active key
- * @param sides the nodes in columns: the sides of a split, or else the halves that <i>Split the
- *     network</i> would separate, so that no node moves when the button is pressed
+ * @param sides the cards, in one column for each side of a network split. Without a split, the
+ *     columns are the halves that <i>Split the network</i> would separate, so that no node moves
+ *     when the button is pressed
  */
 public record BigScreen(
         String clusterHeadline,
@@ -84,7 +85,10 @@ public record BigScreen(
                 node -> recentlyLoaded(cluster, node));
     }
 
-    /** Returns the screen beside a scenario, which shows only what the scenario is about. */
+    /**
+     * Returns the screen that is shown together with a scenario. It has only the keys or the logs
+     * that the scenario is about.
+     */
     static BigScreen of(ClusterSnapshot cluster, ScenarioStory story) {
         Key key = story.followedKey();
         return switch (story.display().focus()) {
@@ -216,8 +220,9 @@ public record BigScreen(
     }
 
     /**
-     * Returns the key to fill into the console's field Key. Returns null if the user has not chosen
-     * the key that the screen follows, or if it belongs to a scenario.
+     * Returns the key to fill into the console's field Key, which is the key that the screen
+     * follows. Returns null if the user has not chosen this key, or if the key belongs to a
+     * scenario.
      */
     public @Nullable EncodedKey consoleKey() {
         return chosen && row != null && !ScenarioKeyNames.contains(row.key().key())

@@ -91,8 +91,8 @@ public class BigScreenController {
         }
 
         /**
-         * Returns the address that switches between the cards and the large ring, and keeps the key
-         * if there is one.
+         * Returns the address of the other layout: the large ring if the cards are shown, and the
+         * cards otherwise. The address keeps the key, if there is one.
          */
         String addressOfOther(EncodedKey key) {
             StringJoiner query = new StringJoiner("&", PAGE + "?", "").setEmptyValue(PAGE);

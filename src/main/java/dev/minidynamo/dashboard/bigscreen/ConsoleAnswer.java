@@ -94,8 +94,9 @@ public record ConsoleAnswer(
     }
 
     /**
-     * Returns the successful puts whose values may have been overwritten unseen. Puts before a
-     * successful conditional write are left out, because that write had seen the value it replaced.
+     * Returns the successful puts that a later writer may have overwritten without having read
+     * them. Puts before a successful conditional write are left out, because its client had read
+     * the value that it replaced.
      */
     private static List<EarlierPut> putsAmong(List<ConsoleAnswer> answers) {
         List<EarlierPut> puts = new ArrayList<>();

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last answers of the console. All pages share them, as they share the table, so a projector
- * also shows the requests that the speaker sends from another computer.
+ * The answers to the console's most recent requests. All open pages share this history, so a page
+ * on a projector also shows the requests that the speaker sends from another computer.
  */
 @Component
 public final class ConsoleHistory {
 
-    /** Enough to look back over a demonstration, with bounded memory. */
+    /** The number of answers that are kept. It is enough to look back over a demonstration. */
     static final int MAX_ANSWERS = 50;
 
     /** The number of answers that fit on a projector. */
@@ -56,7 +56,6 @@ public final class ConsoleHistory {
                 .orElse("");
     }
 
-    /** Returns the key of the last request. */
     public synchronized Optional<Key> lastKey() {
         return Optional.ofNullable(answers.peekLast()).map(ConsoleAnswer::key);
     }

@@ -15,7 +15,7 @@ import java.util.Objects;
  * longest log has 100 percent.
  *
  * @param snapshotPercent the part of the log that a snapshot covers
- * @param replayPercent the part after it, which a start replays
+ * @param replayPercent the part after the snapshot, which the node replays when it starts
  * @param records describes both parts; empty if the node has not reported its log
  */
 public record LogCard(long snapshotPercent, long replayPercent, String records) {

@@ -9,8 +9,8 @@ import java.util.List;
  * A node's card on the big screen, with its condition and its buttons.
  *
  * @param number the digit key that selects this card
- * @param usual whether the node is up, or is only cut off by a split that the screen already shows,
- *     so that the card need not name its condition
+ * @param usual whether the card need not name the node's condition. This is the case if the node is
+ *     up, or if it is cut off by a split that the screen already shows
  */
 public record ScreenNode(
         BigScreen.NodeCard card, NodeHead head, int number, boolean usual, List<Button> buttons) {

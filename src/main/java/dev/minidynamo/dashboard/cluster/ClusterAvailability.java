@@ -368,8 +368,10 @@ public record ClusterAvailability(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Returns how many more nodes must be up, whichever they are, until every key can be read and
-     * written by requests that need this number of its replicas.
+     * Returns how many more nodes must come up before every key can be read and written, no matter
+     * which nodes these are. The result is at least 1.
+     *
+     * @param replicas the number of a key's replicas that a request needs
      */
     public int missingNodes(int replicas) {
         int ownersThatMeetEachKey =

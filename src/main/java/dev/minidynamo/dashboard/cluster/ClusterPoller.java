@@ -43,13 +43,19 @@ public final class ClusterPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPoller.class);
 
-    /** The charts have one point for each poll. */
+    /** The time between two polls. The charts have one point for each poll. */
     private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-    /** Shorter than the interval, so that a silent node does not make the page miss a second. */
+    /**
+     * The timeout of a request to a node. It is shorter than the poll interval, so that a node that
+     * does not answer delays the update of the page by less than a second.
+     */
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
-    /** The first report of a node takes seconds on a busy machine, because it loads classes. */
+    /**
+     * How long {@link #awaitReports} waits at most. A node takes seconds for its first report on a
+     * busy machine, because it has to load classes.
+     */
     private static final Duration FIRST_REPORT_TIMEOUT = Duration.ofSeconds(20);
 
     /**
@@ -123,7 +129,10 @@ public final class ClusterPoller {
         copyPoller.choose(key);
     }
 
-    /** Asks one node for its copies, and waits for the answer. The next snapshot has them. */
+    /**
+     * Asks one node for its copies, and waits for the answer. The copies appear in the next
+     * snapshot.
+     */
     public void pollCopies(NodeProcessView node) {
         copyPoller.poll(node.id(), node.address(), TIMEOUT);
     }

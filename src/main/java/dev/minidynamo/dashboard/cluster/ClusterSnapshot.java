@@ -108,7 +108,7 @@ public record ClusterSnapshot(
                 .toList();
     }
 
-    /** Returns the number of keys on the node that has most of them. */
+    /** Returns the number of keys on the node that has the most keys. */
     public long keys() {
         return nodes.stream().mapToLong(node -> node.report().store().liveKeys()).max().orElse(0);
     }
@@ -140,7 +140,8 @@ public record ClusterSnapshot(
     }
 
     /**
-     * Whether a node is running but has not been added to the ring. It may stay so for a long time.
+     * Whether a node is running but has not been added to the ring. A node can remain in this state
+     * for a long time.
      */
     public boolean isOutsideRing(NodeSnapshot node) {
         return node.condition() == NodeCondition.STARTING

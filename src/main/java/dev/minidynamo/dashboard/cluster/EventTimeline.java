@@ -29,7 +29,10 @@ public final class EventTimeline {
     public static final List<String> CATEGORIES =
             List.of("process", "links", "membership", "hints", "repair", "storage", "other");
 
-    /** Bounds the memory of the dashboard and the size of the page. */
+    /**
+     * The number of events that are kept. It limits the dashboard's memory and the size of the
+     * page.
+     */
     static final int MAX_EVENTS = 400;
 
     /** Similar events of a node within this time are combined into one line of the timeline. */
@@ -55,8 +58,8 @@ public final class EventTimeline {
             int times) {}
 
     /**
-     * The last event that a node has reported, and the sum of the counts of the reports combined in
-     * it.
+     * The timeline's line for the last event that a node has reported. If several reported events
+     * were combined into this line, {@code sum} is the total of their counts.
      */
     private record Reported(Event event, long sum) {}
 
@@ -106,8 +109,8 @@ public final class EventTimeline {
     }
 
     /**
-     * Adds an event about an action of a user, or increments {@code times} of the newest event if
-     * that is the same.
+     * Adds an event about an action of a user. If the newest event has the same node and text,
+     * increments its {@code times} instead.
      *
      * @param orderedMillis the time before the action began, so that the event precedes its effects
      */

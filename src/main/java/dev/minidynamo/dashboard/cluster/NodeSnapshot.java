@@ -114,7 +114,7 @@ public record NodeSnapshot(
         return healthy() || condition == NodeCondition.DISK_FULL;
     }
 
-    /** Returns the node as a {@link KeyClient} needs it. */
+    /** Returns the node's name and address, for a {@link KeyClient}. */
     public Server server() {
         return new Server(id(), view.address());
     }

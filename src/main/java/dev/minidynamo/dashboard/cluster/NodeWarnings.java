@@ -39,8 +39,8 @@ public record NodeWarnings(ClusterSnapshot snapshot) {
     }
 
     /**
-     * Returns the first problem that a running node reports and whose cause the page cannot see by
-     * itself, as sentences that name the node.
+     * Returns a text such as "n1 reports: …" for the first problem that a running node reports.
+     * Only problems whose cause the dashboard cannot observe by itself are considered.
      */
     public Optional<String> reportedProblem() {
         return snapshot.running()

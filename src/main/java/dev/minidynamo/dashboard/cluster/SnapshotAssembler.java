@@ -212,7 +212,8 @@ public final class SnapshotAssembler {
             return Optional.empty();
         }
         long millis = now - awayMillis.getOrDefault(node, 0L);
-        if (old.condition() == NodeCondition.UNKNOWN) { // the process may have run all along
+        // The state was unknown, so the process may have been running all along. Use its uptime.
+        if (old.condition() == NodeCondition.UNKNOWN) {
             NodeReport report = lastReport(node).report();
             millis = report.clock().wallMillis() - report.startedMillis();
         }

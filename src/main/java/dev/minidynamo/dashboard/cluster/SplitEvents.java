@@ -66,8 +66,9 @@ final class SplitEvents {
     }
 
     /**
-     * Records the event of a node, and returns what to list: the event itself, or a shared line
-     * that replaces the first event of its kind.
+     * Records the event of a node, and returns the line to put into the timeline. This is either
+     * the event itself, or a line for all nodes with the same effect, which replaces the first
+     * event with this effect.
      */
     Event lineFor(Event event) {
         return Stream.of(Effect.values())

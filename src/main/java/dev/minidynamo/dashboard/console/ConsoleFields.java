@@ -25,8 +25,8 @@ public record ConsoleFields(
     /**
      * What the user has entered besides the key, the node and the mode.
      *
-     * @param valueRequired whether a put of an empty value is refused. The pages ask for this,
-     *     because their field Value is also empty after a Get
+     * @param valueRequired whether a put of an empty value is refused. The pages set this flag,
+     *     because an empty field Value need not be intended: the field is also empty after a Get
      */
     public record Entry(
             @Nullable String operation,

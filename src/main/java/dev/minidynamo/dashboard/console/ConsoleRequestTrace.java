@@ -57,7 +57,10 @@ final class ConsoleRequestTrace {
         return trace.steps;
     }
 
-    /** Returns the name under which the page draws the step of an answer. */
+    /**
+     * Returns the {@link Step#kind} for a replica's answer, which determines how the page draws the
+     * step.
+     */
     private static String stepKind(Kind answer) {
         if (answer.isAnswer()) {
             return "answer";

@@ -30,10 +30,16 @@ import java.util.stream.IntStream;
 @Service
 public class ConsoleService {
 
-    /** Longer than a node's own timeout, so that the console shows the node's answer. */
+    /**
+     * The timeout of a request for a key. It is longer than a node's own timeout, so that the
+     * console shows the node's answer.
+     */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Short, because the page waits for these queries. */
+    /**
+     * The timeout for looking up a key's replicas or listing hints. It is short, because the page
+     * waits for the result.
+     */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterPoller poller;
@@ -48,8 +54,8 @@ public class ConsoleService {
 
     /**
      * Returns the address at which users reach a node. The setting {@code dynamo.published} can
-     * contain it, as in {@code n1=localhost:9001,n2=…}; the default is the address that other nodes
-     * use.
+     * specify this address, as in {@code n1=localhost:9001,n2=…}. The default is the address that
+     * other nodes use.
      */
     public String published(String node) {
         return settings.published().stream()

@@ -10,7 +10,8 @@ import java.util.Objects;
  * The content type and expiry that a Put in a console takes over from the value that a Get has
  * found. The page shows each part as a checkbox.
  *
- * @param type the content type; empty for that of the console's format
+ * @param type the content type; empty to use the content type of the format that is chosen in the
+ *     console
  * @param expiresAtMillis the time of expiry; 0 for none
  */
 public record KeptMetadata(String type, long expiresAtMillis) {

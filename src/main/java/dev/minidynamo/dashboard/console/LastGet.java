@@ -44,7 +44,7 @@ public record LastGet(String key, SeenVersion seen, boolean ifUnchanged) {
                 : new LastGet(form.key().encoded(), new SeenVersion(version), before.ifUnchanged);
     }
 
-    /** Returns these fields as further parameters of an address. */
+    /** Returns these fields as query parameters to append to a URL; empty if there is no Get. */
     public String asParameters() {
         return exists()
                 ? "&seenOf=%s&seen=%s&ifUnchanged=%s"

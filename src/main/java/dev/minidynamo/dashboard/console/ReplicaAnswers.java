@@ -38,7 +38,10 @@ public record ReplicaAnswers(String id, Map<String, List<Row>> rounds, @Nullable
         return row.answer().equals(Kind.PENDING.word());
     }
 
-    /** Returns a copy in which the pending nodes that have {@code answered} are marked so. */
+    /**
+     * Returns a copy in which each pending node for which {@code answered} is true is shown as
+     * having answered later.
+     */
     ReplicaAnswers withLate(Predicate<String> answered) {
         Map<String, List<Row>> updated = new LinkedHashMap<>();
         rounds.forEach((title, rows) ->

@@ -8,7 +8,10 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
-/** The fields of the requests to {@code /control}. Each field may be missing. */
+/**
+ * The fields of the requests to {@code /control}, as one record for each kind of request. Each
+ * field may be missing.
+ */
 public final class ControlForms {
 
     private ControlForms() {}
@@ -26,7 +29,7 @@ public final class ControlForms {
         }
     }
 
-    /** The switch of the dashboard's own traffic. */
+    /** The field that switches the dashboard's traffic generator on or off. */
     public record Traffic(@Nullable String on) {
 
         public boolean starts() {
@@ -73,10 +76,16 @@ public final class ControlForms {
             @Nullable String lossPercent,
             @Nullable String seconds) {
 
-        /** Visible in the charts, but within the timeouts of requests. */
+        /**
+         * The default delay of a slow link. It is visible in the charts, but too short to make
+         * requests time out.
+         */
         private static final int DEFAULT_DELAY_MILLIS = 200;
 
-        /** Long enough for the nodes to notice the fault, and for the user to see its effect. */
+        /**
+         * The default duration of a link fault. It is long enough for the nodes to notice the
+         * fault, and for the user to see its effect.
+         */
         private static final int DEFAULT_SECONDS = 30;
 
         public LinkFaultRequest fault() {

@@ -20,7 +20,10 @@ import java.util.List;
 /** Tells nodes to disturb their links, or to stop disturbing them. */
 final class LinkFaultSender {
 
-    /** Short, because a paused node must not hold up the faults of other links. */
+    /**
+     * The timeout of a request to a node. It is short, so that a paused node does not delay setting
+     * the faults of other links.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** The body of {@code POST /admin/links}. */

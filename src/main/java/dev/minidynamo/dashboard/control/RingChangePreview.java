@@ -35,8 +35,8 @@ public record RingChangePreview(
     private static final int SAFE_COPIES = 3;
 
     /**
-     * With fewer keys on a node, the number of keys that move depends mostly on chance, so it is
-     * not estimated.
+     * The preview estimates how many keys will move only if some node has at least this many keys.
+     * With fewer keys, the number depends mostly on chance.
      */
     private static final int MIN_KEYS_TO_ESTIMATE = 50;
 

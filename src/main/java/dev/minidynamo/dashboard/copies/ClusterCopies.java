@@ -64,8 +64,8 @@ public record ClusterCopies(
     }
 
     /**
-     * Counts the hints for a node that repeat a key: in each row, all of its hints except the
-     * first.
+     * Counts the hints for {@code node} that duplicate a key. A key of the table with three hints
+     * for this node contributes two.
      */
     public long repeatedHintsFor(NodeId node) {
         return rows.stream()

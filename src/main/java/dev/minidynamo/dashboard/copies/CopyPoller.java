@@ -31,8 +31,9 @@ import java.util.stream.Stream;
 public final class CopyPoller {
 
     /**
-     * The number of keys that pages may choose. The rest of a query is reserved for the keys of the
-     * table's rows, and for as many candidates that may replace them.
+     * The number of keys that pages may choose. A query to a node can name only a limited number of
+     * keys. It must also have room for the key of each row of the table, and for one candidate per
+     * row that may replace this key.
      */
     static final int MAX_CHOSEN =
             LocalCopiesReport.Query.MAX_KEYS - 2 * RecentKeyRowSelector.MAX_ROWS;
@@ -103,8 +104,8 @@ public final class CopyPoller {
     }
 
     /**
-     * Updates the rows by the last answers of the shown nodes, and forgets all other nodes. A key
-     * gets a row only when all nodes that are {@code up} have reported it.
+     * Updates the table's rows from the last answers of the {@code shown} nodes, and forgets all
+     * other nodes. A key gets a row only when all nodes that are {@code up} have reported it.
      */
     public synchronized ClusterCopies assemble(
             List<NodeId> shown, Predicate<NodeId> up, Ring ring, long nowMillis) {

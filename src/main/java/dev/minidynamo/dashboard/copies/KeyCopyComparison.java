@@ -229,7 +229,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return holdings.stream().anyMatch(holding -> !holding.hints.isEmpty());
     }
 
-    /** Whether a node has a value that nothing replaces, or an owner's copy is not known. */
+    /**
+     * Whether the key may have a value. This is true if some node has a value that no other copy or
+     * hint replaces. It is also true if the copy of an owner is unknown or unreadable.
+     */
     public boolean mayHaveValue() {
         List<CellPreview> cells = readableCells();
         return cells.stream().anyMatch(cell -> hasValue(cell, cells))

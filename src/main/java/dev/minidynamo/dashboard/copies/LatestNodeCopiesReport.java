@@ -74,8 +74,8 @@ public record LatestNodeCopiesReport(
     }
 
     /**
-     * If the copy is unchanged but the report no longer says how it last changed, takes this from
-     * the previous report. A busy node forgets its changes within a second.
+     * Fills in the last change of a copy from the previous report, if the copy is unchanged but the
+     * new report no longer describes that change. A busy node forgets its changes within a second.
      */
     private KeyState withKnownChange(KeyState state, long nowMillis) {
         KeyState before = keys.get(Key.of(state.key()));
@@ -116,8 +116,9 @@ public record LatestNodeCopiesReport(
     }
 
     /**
-     * Returns when a client last changed the node's copy or a hint of a key; 0 if it has neither.
-     * After a repair, or if the node does not remember the change, this is the time of the version.
+     * Returns when a client last changed the node's copy or a hint of a key; 0 if the node has
+     * neither. After a repair, or if the node does not remember the change, the time in the version
+     * is returned.
      */
     long changedMillis(KeyState state) {
         long written =

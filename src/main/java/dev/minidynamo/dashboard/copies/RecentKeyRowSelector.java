@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  */
 final class RecentKeyRowSelector {
 
-    /** Few enough to follow all rows at a glance, and to leave the hints and disks in view. */
+    /**
+     * The number of rows. They are few enough to follow at a glance, and to leave room on the
+     * screen for the hints and disks.
+     */
     static final int MAX_ROWS = 8;
 
     /**
@@ -98,7 +101,9 @@ final class RecentKeyRowSelector {
                         .toList();
     }
 
-    /** Returns the changes of the keys that have no row, highest rank first. */
+    /**
+     * Returns the keys that have no row, each with the time of its last change, highest rank first.
+     */
     private Stream<Map.Entry<Key, Long>> withoutRow(Observation observation) {
         List<Key> shown = keys();
         return observation.changedMillis.entrySet().stream()

@@ -18,8 +18,9 @@ import org.springframework.util.StringUtils;
 import java.io.IOException;
 
 /**
- * Answers 400 if the query or form of a request cannot be parsed. This is noticed only when a
- * filter or controller asks for a parameter. Jetty would log the exception, with the client's text.
+ * Answers 400 if the query or form of a request cannot be parsed. Parsing happens only when a
+ * filter or controller asks for a parameter, so this filter catches the resulting exception.
+ * Otherwise Jetty would log the exception, including the text that the client has sent.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public final class BadFormFilter implements Filter {

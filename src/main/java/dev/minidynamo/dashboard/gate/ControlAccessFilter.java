@@ -107,8 +107,8 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         HttpFields headers = request.headers();
         if (needsSecret()) {
             String origin = headers.get(HttpHeader.ORIGIN);
-            // Preflight requests from allowed origins are answered before the gate, so this origin
-            // is not allowed.
+            // Preflight requests from allowed origins are answered before they reach the gate. So a
+            // preflight request that arrives here comes from an origin that is not allowed.
             if (origin != null && headers.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
                 throw HostAndOriginCheck.refusalOfKeys(origin);
             }

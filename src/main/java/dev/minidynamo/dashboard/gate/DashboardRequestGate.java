@@ -37,7 +37,10 @@ import java.util.List;
  */
 public final class DashboardRequestGate extends RequestGate {
 
-    /** Bodies may use a sixteenth of the heap; a form takes several times its size when parsed. */
+    /**
+     * The bodies of requests may together use a sixteenth of the heap. The share is small, because
+     * a parsed form takes several times the size of its body.
+     */
     private static final int BODY_HEAP_DIVISOR = 16;
 
     private final ServletContextHandler servlets;

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param behind the running nodes that have missed writes
  * @param absent the nodes that do not run, and have missed the {@link Tally#recent} writes
- * @param settledMillis the time after which a write may still be on its way to a healthy node
+ * @param settledMillis a point in time. Only writes that were made after it may still be on their
+ *     way to a healthy node
  */
 record CountContext(Set<String> behind, Set<String> absent, long settledMillis) {
 
@@ -32,7 +33,10 @@ record CountContext(Set<String> behind, Set<String> absent, long settledMillis) 
     /** Nodes round the time of their oldest hint down to a second. */
     private static final long ROUNDING_MILLIS = 1_000;
 
-    /** {@code afterwards} has the reports that nodes have sent after their counts. */
+    /**
+     * Creates the context for a count. {@code afterwards} has the report that each node has sent
+     * after it counted.
+     */
     static CountContext of(ClusterSnapshot snapshot, Map<String, NodeReport> afterwards) {
         long sinceMillis = sinceMillis(snapshot);
         long nowMillis =

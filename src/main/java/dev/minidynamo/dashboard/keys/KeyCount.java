@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * change the result. Owners that are known to be behind are left out of the median. If all owners
  * are behind, as in a split, only the owners with the highest number of recent writes are used.
  *
- * @param certain whether all owners that have answered have the same keys, and are enough for a
- *     read
+ * @param certain whether all owners that have answered have the same keys, and together are known
+ *     to have every acknowledged write
  * @param sameSize whether these owners also have the same number of bytes
  * @param shares how much of the folder each node has; empty if the nodes have not counted
  * @param missed for each stopped node, the number of keys whose writes it has missed

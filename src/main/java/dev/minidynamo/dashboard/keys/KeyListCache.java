@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
  */
 public final class KeyListCache {
 
-    /** Bounds the memory. The list that was requested least recently makes room. */
+    /**
+     * The number of lists that are cached. If there are more, the list that was requested least
+     * recently is dropped.
+     */
     static final int MAX_LISTS = 100;
 
     /**
@@ -40,8 +43,8 @@ public final class KeyListCache {
     /**
      * One count of a list.
      *
-     * @param state the state before the count
-     * @param provisional whether another count may differ even in the same state
+     * @param state the state of the nodes before they counted
+     * @param provisional whether another count may differ even if this state has not changed
      */
     public record Count(KeyListing listing, long atMillis, State state, boolean provisional) {}
 

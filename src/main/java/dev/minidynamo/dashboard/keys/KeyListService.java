@@ -27,12 +27,12 @@ import java.util.concurrent.Executors;
 @Service
 public class KeyListService {
 
-    /** About one screen. */
+    /** The number of rows on a page of the list, which fill about one screen. */
     static final int ROWS_PER_PAGE = 25;
 
     /**
-     * Long enough to count the largest index, but short enough that a node which has just started
-     * to hang does not block the list for long.
+     * How long a node may take to count. It is long enough to count the largest index, but short
+     * enough that a node which has just started to hang does not block the list for long.
      */
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -46,7 +46,7 @@ public class KeyListService {
         final Map<String, NodeReport> afterwards = new ConcurrentHashMap<>();
         final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
-        /** Whether a node has not counted, but may do so if it is asked again. */
+        /** Whether some node has failed to count, but may succeed if it is asked again. */
         volatile boolean failed;
     }
 
@@ -144,8 +144,8 @@ public class KeyListService {
     }
 
     /**
-     * Whether there is a key for which each of its owners among {@code nodes} still has hints
-     * waiting. All of them may then lack the same write.
+     * Whether all of these {@code nodes} that own some key may lack the same write of this key.
+     * This is possible if each of these owners has hints waiting for it.
      */
     private static boolean mayAllLackAHint(ClusterSnapshot snapshot, Set<String> nodes) {
         return snapshot.ring().preferenceLists().stream()

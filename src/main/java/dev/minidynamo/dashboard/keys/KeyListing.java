@@ -163,7 +163,7 @@ public record KeyListing(
         return KeyCount.sum(row.byOwners());
     }
 
-    /** Converts a list of {@code /kv}, which has no folders. */
+    /** Converts a page of keys that {@code GET /kv} has returned. Such a page has no folders. */
     static KeyListing of(KeyFolderQuery query, KeyPage page, String caveat) {
         List<Row> rows = new ArrayList<>();
         Predicate<String> matcher = query.matcher();

@@ -47,7 +47,10 @@ public record KeysAddress(
         DELETE_FOLDER
     }
 
-    /** Keeps an address within the 8 KB that proxies allow. The earliest cursors are dropped. */
+    /**
+     * The maximum length of the cursors in {@code back}, which keeps an address within the 8 KB
+     * that proxies allow. If they are longer, the earliest cursors are dropped.
+     */
     static final int MAX_BACK_CHARACTERS = 3_000;
 
     private static final EncodedKey NO_PREFIX = new EncodedKey("", "");
@@ -126,7 +129,10 @@ public record KeysAddress(
         return hasPattern() ? URLDecoder.decode(pattern.encoded(), UTF_8) : typedPrefix();
     }
 
-    /** Whether the list is that of a folder. */
+    /**
+     * Whether the list shows a folder: it has no pattern, and its prefix ends with a slash or a
+     * colon.
+     */
     public boolean isFolder() {
         return !hasPattern() && (prefix.text().endsWith("/") || prefix.text().endsWith(":"));
     }
@@ -135,7 +141,7 @@ public record KeysAddress(
         return !pattern.encoded().isEmpty();
     }
 
-    /** Returns the first page of another prefix. */
+    /** Returns the address of the first page of the keys with another prefix. */
     public KeysAddress list(EncodedKey other) {
         return new KeysAddress(other, NO_PREFIX, "", List.of(), View.NOTHING, null, "");
     }

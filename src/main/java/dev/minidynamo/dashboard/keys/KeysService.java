@@ -44,7 +44,9 @@ import java.util.stream.Collectors;
 @Service
 public class KeysService {
 
-    /** Each export holds a page or two of values in memory. */
+    /**
+     * The number of exports that may run at a time. Each holds a page or two of values in memory.
+     */
     static final int MAX_EXPORTS = 2;
 
     /**
@@ -56,7 +58,10 @@ public class KeysService {
     /** Longer than a node's own timeout, so that the page shows the node's answer. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Short, because the page can do without the copies of a node. */
+    /**
+     * The timeout for asking a node for its copies. It is short, because the page can be shown
+     * without the copies of one node.
+     */
     private static final Duration COPIES_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int INSUFFICIENT_STORAGE = 507;
@@ -73,7 +78,10 @@ public class KeysService {
         this.http = http;
     }
 
-    /** Returns a page of {@code /kv}, for nodes that cannot count their folders. */
+    /**
+     * Lists a page of keys with {@code GET /kv}. This is used if the nodes cannot count their
+     * folders.
+     */
     KeyListing list(KeyFolderQuery folders, String cursor, String caveat) {
         byte[] prefix = folders.prefix().getBytes(StandardCharsets.ISO_8859_1);
         int limit = KeyListService.ROWS_PER_PAGE;

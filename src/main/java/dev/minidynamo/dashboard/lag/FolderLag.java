@@ -69,9 +69,9 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
     }
 
     /**
-     * Compares one owner with the other owners of the same keys. Being behind is not enough to mark
-     * its copies as old, because the writes that it has missed may belong to other keys. In a
-     * split, for example, every node is behind.
+     * Compares one owner with the other owners of the same keys. An owner's copies are not marked
+     * as old merely because it is behind, since the writes that it has missed may belong to other
+     * keys. In a split, for example, every node is behind.
      *
      * @param owned the number of these keys
      * @param behind see {@link NodeLag#behind}
@@ -166,7 +166,10 @@ public record FolderLag(long keys, long owned, long oldKeys, long foreign, Set<F
         return old() || disputed() || current() != owned;
     }
 
-    /** Returns the length of the bar: the keys that the node owns, and has up to date. */
+    /**
+     * Returns the length of the bar: the number of keys that the node owns and of which it has the
+     * current copy.
+     */
     public long current() {
         return keys - oldKeys - foreign;
     }

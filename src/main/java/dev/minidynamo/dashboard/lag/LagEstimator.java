@@ -51,7 +51,11 @@ public final class LagEstimator {
         this.hasLinkFaults = hasLinkFaults;
     }
 
-    /** Returns the lag of a node that is up, if the current reports alone show it catching up. */
+    /**
+     * Returns the lag of a node that is up and catching up; empty if it is not catching up. The
+     * estimate uses only the nodes' current reports, and not the copies that the dashboard
+     * collects.
+     */
     public static Optional<NodeLag> whileCatchingUp(
             NodeId id, Map<NodeId, NodeReport> reports, ToDoubleFunction<NodeId> ownership) {
         List<Reported> nodes =
@@ -144,7 +148,8 @@ public final class LagEstimator {
     }
 
     /**
-     * Returns the number of hints that one node keeps for another, unless all of them are young.
+     * Returns the number of hints that {@code keeper} keeps for {@code node}. Returns 0 if even the
+     * oldest of them is younger than {@link #MIN_HINT_AGE_MILLIS}.
      */
     private static long oldHints(NodeReport keeper, NodeId node) {
         return keeper.hints().targets().stream()

@@ -23,7 +23,10 @@ import java.util.Set;
 /** The data of the charts: the last five minutes, with one point per second. */
 public final class ChartSeries {
 
-    /** Long enough to show a failure together with the recovery from it. */
+    /**
+     * The time span of the charts. It is long enough to show a failure together with the recovery
+     * from it.
+     */
     private static final long MAX_AGE_MILLIS = 300_000;
 
     private static final String NETWORK = "";
@@ -49,7 +52,10 @@ public final class ChartSeries {
             long divergence,
             boolean divergenceKnown) {}
 
-    /** A new state of a node or, with the node {@link #NETWORK}, the start or end of a split. */
+    /**
+     * A mark in the charts at the time when a node's state changed. If {@code node} is {@link
+     * #NETWORK}, it marks the start or end of a split.
+     */
     public record Mark(long t, String node, String what) {}
 
     private final Map<String, NodeReport> previousReports = new HashMap<>();
@@ -97,8 +103,8 @@ public final class ChartSeries {
             }
             known &= lag.accuracy() == NodeLag.Accuracy.EXACT;
             if (node.condition().stopped()) {
-                // Otherwise the node's next request rate would be averaged over the whole
-                // outage.
+                // Forget the node's last report. Otherwise its next request rate would be averaged
+                // over the whole outage.
                 previousReports.remove(
                         id);
             } else if (node.answering()) {

@@ -18,7 +18,9 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         return String.join(" · ", parts(true));
     }
 
-    /** Returns the sentence without parts that change every second, for screen readers. */
+    /**
+     * Returns the facts as one text for screen readers, without the parts that change every second.
+     */
     String announcement() {
         return String.join(", ", parts(false));
     }

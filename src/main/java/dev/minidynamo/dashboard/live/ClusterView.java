@@ -25,7 +25,10 @@ public record ClusterView(
         List<LinkView> links,
         @Nullable RingDivide divide) {
 
-    /** {@code actionsInProgress} has a text such as "killing…" for each node that has one. */
+    /**
+     * Creates the view. {@code actionsInProgress} maps each node on which an action is running to a
+     * text such as "killing…".
+     */
     public static ClusterView of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
         long page =
                 snapshot.ring().fingerprint()

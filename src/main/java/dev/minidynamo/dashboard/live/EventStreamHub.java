@@ -49,10 +49,13 @@ public final class EventStreamHub {
     /** An event of the stream; {@code moment} is set if it changes what pages show. */
     private record Message(String name, Object body, @Nullable Moment moment) {}
 
-    /** Each open page holds a connection and a queue. */
+    /** The number of pages that may be connected at a time. Each holds a connection and a queue. */
     public static final int MAX_PAGES = 100;
 
-    /** Bounds the memory for a page that does not read. */
+    /**
+     * The capacity of a page's queue. It limits the memory that is used for a browser that has
+     * stopped reading its stream.
+     */
     static final int MAX_QUEUED_EVENTS = 256;
 
     private final EventTimeline timeline;

@@ -20,7 +20,10 @@ import java.util.Set;
 @Component
 public final class FragmentRenderer {
 
-    /** Bounds the memory. A page has at most thirty fragments, and few differ between pages. */
+    /**
+     * The number of fragments whose HTML is cached. A page has at most thirty fragments, and few
+     * differ between pages.
+     */
     static final int MAX_KEPT = 128;
 
     private final ITemplateEngine engine;
@@ -33,7 +36,7 @@ public final class FragmentRenderer {
         this.beans = beans;
     }
 
-    /** Returns the HTML by the ids of the fragments, in their order. */
+    /** Returns a map from the id of each fragment to its HTML, in the order of the list. */
     public Map<String, String> render(List<Fragment> fragments) {
         Map<String, String> html = new LinkedHashMap<>();
         fragments.forEach(fragment -> html.put(fragment.id(), rendered.get(fragment)));

@@ -21,10 +21,12 @@ import java.util.List;
  *
  * @param stale whether the node does not answer, so that these are its last figures
  * @param problem why the node's copies cannot be shown although it answers, or an empty text
- * @param hints the other figures about hints, such as the number that the node has yet to receive
+ * @param hints figures about hints other than those in {@code kept}, such as the number that the
+ *     node has yet to receive
  * @param note says that delivery is paused, or that nothing is known; usually empty
  * @param loaded what the node has loaded at its start, or an empty text
- * @param justStarted whether that start is recent, so that the page shows it without "All controls"
+ * @param justStarted whether that start is recent, in which case the page shows {@code loaded} even
+ *     if "All controls" is off
  */
 public record HintsAndDiskColumn(
         String node,

@@ -47,7 +47,10 @@ public record KeyCopiesTable(
         List<HintsAndDiskColumn> columns,
         List<Delivery> deliveries) {
 
-    /** Writes are frequent, so each is highlighted only briefly. */
+    /**
+     * How long a cell is highlighted after a client's write. The time is short, because writes are
+     * frequent.
+     */
     private static final long WRITTEN_MILLIS = 1_500;
 
     /**
@@ -67,7 +70,10 @@ public record KeyCopiesTable(
      */
     private static final long FOLLOWED_MILLIS = 10_000;
 
-    /** The first key of the README. */
+    /**
+     * The key that the ring shows while the table has no rows. It is the first key that the README
+     * uses.
+     */
     private static final Key EXAMPLE = Key.utf8("hello");
 
     /** One key, with its place on the ring and the way from there to its owners. */
@@ -189,7 +195,9 @@ public record KeyCopiesTable(
         return of(snapshot, snapshot.copies().preferredRows(), chosen, totalKeys);
     }
 
-    /** Builds a table of {@code wanted} instead of the keys that changed last. */
+    /**
+     * Builds a table whose rows are the {@code wanted} keys, instead of the keys that changed last.
+     */
     public static KeyCopiesTable of(
             ClusterSnapshot snapshot,
             List<KeyCopyComparison> wanted,

@@ -16,7 +16,10 @@ public final class KeyLabels {
     /** The number of characters that are kept at the beginning of a key. */
     private static final int HEAD = 8;
 
-    /** A few characters on each side of a difference let a reader find it in the key. */
+    /**
+     * The number of characters that are kept before the place where two keys differ. A few
+     * characters on each side let a reader find this place in the key.
+     */
     private static final int BEFORE_DIFFERENCE = 4;
 
     private static final int FROM_DIFFERENCE = 4;

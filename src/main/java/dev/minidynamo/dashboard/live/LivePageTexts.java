@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The field {@code values} in the JSON of the event stream: the views as texts, by released names
- * such as "n2.keys". A flag is "true" or empty.
+ * Builds the field {@code values} in the JSON of the event stream. This field maps names such as
+ * "n2.keys", which belong to the released API, to the texts that the page shows. A flag has the
+ * text "true", or an empty text.
  */
 public final class LivePageTexts {
 

@@ -19,8 +19,9 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * A chart of the log of a node as a strip, and in figures. Each bar is a slice of the log, filled
- * as far as its records are live. The strips of all nodes have the same scale.
+ * A node's log, shown as a strip of bars and in figures. Each bar stands for a slice of the log,
+ * and its filled part is the share of the slice that is still live. The strips of all nodes have
+ * the same scale.
  *
  * @param paths null if the node has not reported where its records lie
  * @param figures none if the node has never reported
@@ -38,7 +39,10 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
     /** The SVG paths of the strip, in a box of 196 by 26 units. A path may be empty. */
     public record Paths(String bars, String live, String mark, String unsynced) {}
 
-    /** Returns the size of a slice with which the longest log fits. */
+    /**
+     * Returns the number of bytes that one bar stands for. It is chosen so that the longest log of
+     * any node fits into the strip.
+     */
     static long sliceBytes(ClusterCopies copies) {
         return copies.nodes().values().stream()
                 .map(LatestNodeCopiesReport::report)
@@ -79,7 +83,10 @@ public record LogUsageChart(@Nullable Paths paths, List<Measure> figures, List<S
         return figures;
     }
 
-    /** A node that no longer answers may have written more after its last report. */
+    /**
+     * Returns the figures of a node that no longer answers. The numbers of records are shown as
+     * lower bounds, because the node may have written more after its last report.
+     */
     private static List<Measure> ofSilent(LogSpaceMap log, NodeSnapshot node) {
         long toReplay = log.snapshotBytes() == null ? log.records() : log.replayRecords();
         Measure records = records(log).orMore();

@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param detailBesideBars the detail without the estimated progress, for the page Keys, whose bars
  *     show the exact progress
  * @param asOf the age of its last report, if it does not answer
- * @param side its side of a split, from 1; otherwise 0
- * @param divided whether its column follows that of a node on another side of the split
+ * @param side the number of its side of a split, from 1; 0 if it is on no side
+ * @param divided whether the node in the previous column is on another side of the split
  * @param awaited the SVG dash pattern that marks the arcs of the ring whose data it has not
  *     received yet
  */

@@ -22,7 +22,10 @@ public record RingDivide(NetworkSplit split, String path, RingGeometry.Point lab
 
     private static final double LABEL_RADIUS = 250;
 
-    /** Returns no line unless the nodes of each side are neighbours in the picture. */
+    /**
+     * Returns the line for a split. The result is empty unless the nodes of each side are next to
+     * each other in the picture.
+     */
     static Optional<RingDivide> of(NetworkSplit split, RingGeometry ring) {
         List<RingGeometry.Node> nodes = ring.nodes();
         int[] sides = nodes.stream().mapToInt(node -> split.sideOf(node.id())).toArray();

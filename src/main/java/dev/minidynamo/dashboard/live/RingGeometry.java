@@ -28,7 +28,10 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
     /** The outer end of a key's mark. */
     private static final double MARK_RADIUS = 358;
 
-    /** In degrees; just enough to tell neighbouring arcs of one colour apart. */
+    /**
+     * The gap before an arc, in degrees. It is just wide enough to tell neighbouring arcs of one
+     * colour apart.
+     */
     private static final double GAP = 0.14;
 
     /** The number of node colours in the style sheet. */
@@ -101,7 +104,7 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
         }
     }
 
-    /** A place in the picture. Its text has the form that SVG takes. */
+    /** A place in the picture. {@code toString} returns the coordinates in the syntax of SVG. */
     public record Point(long x, long y) {
         @Override
         public String toString() {

@@ -49,10 +49,10 @@ import java.util.stream.Stream;
 @Service
 public final class TrafficGenerator {
 
-    /** Slow enough to follow each write with the eye. */
+    /** The time between two writes. It is long enough for a viewer to follow each write. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** The traffic ends by itself, in case nobody turns it off. */
+    /** The number of writes after which the traffic ends by itself, in case nobody turns it off. */
     private static final int WRITES_IN_TEN_MINUTES = 1_200;
 
     /** A key, and the words that it gets in turn. */

@@ -40,7 +40,10 @@ final class KeyProxyAttempt extends Request.Wrapper {
      */
     private static final int STEPS_OF_A_LIST = 3;
 
-    /** A value is sent in parts, so that a slow link shows progress and does not seem silent. */
+    /**
+     * The size of the parts in which a value is sent. Each part that has been sent counts as
+     * progress, so a node behind a slow link is not mistaken for a silent one.
+     */
     private static final int PART_BYTES = 64 << 10;
 
     /**
@@ -53,7 +56,10 @@ final class KeyProxyAttempt extends Request.Wrapper {
 
     private final RawRequest original;
 
-    /** How long the node may hold the request. A later attempt has only the rest of the time. */
+    /**
+     * How long the node may hold a long-polling request. A later attempt gets only the time that
+     * the earlier attempts have left.
+     */
     private final long waitSeconds;
 
     private final NodeProcessView node;

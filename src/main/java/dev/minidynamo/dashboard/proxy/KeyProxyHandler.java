@@ -52,8 +52,8 @@ import java.util.function.Supplier;
  * have failed.
  *
  * <p>The value of a write is read completely first, so that it can be sent to another node. Because
- * this is Jetty's proxy, servlet filters do not see these requests. A write to a very slow node
- * gets 502.
+ * this class is a handler of Jetty and not a servlet, servlet filters do not see these requests. A
+ * write to a very slow node gets 502.
  */
 public final class KeyProxyHandler extends ProxyHandler {
     /**
@@ -74,7 +74,10 @@ public final class KeyProxyHandler extends ProxyHandler {
      */
     static final int MAX_WRITES_PER_KEY = 8;
 
-    /** Marks the further writes of a busy key, and gives them another pool of connections. */
+    /**
+     * Marks the conditional writes of a key that exceed {@link #MAX_WRITES_PER_KEY}, and gives them
+     * a separate pool of connections.
+     */
     private static final String BUSY_TAG = "busy";
 
     /**
@@ -82,7 +85,10 @@ public final class KeyProxyHandler extends ProxyHandler {
      */
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
-    /** Short, because another node can take a request that has not been sent. */
+    /**
+     * The timeout for connecting to a node. It is short, because a request that has not been sent
+     * yet can safely go to another node.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /**

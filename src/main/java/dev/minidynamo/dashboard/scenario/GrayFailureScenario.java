@@ -17,7 +17,10 @@ final class GrayFailureScenario implements Scenario.Script {
 
     private static final int MEASURED_WRITES = 60;
 
-    /** The operating system's scheduler can make writes this much slower. */
+    /**
+     * The increase in the latency of writes that the scenario always tolerates, because the
+     * operating system's scheduler alone can cause it.
+     */
     private static final long TOLERATED_MICROS = 20_000;
 
     private final ScenarioOperations operations;

@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 /** A node joins under load and leaves again (Dynamo §4.9, §6.2). */
 final class GrowAndShrinkScenario implements Scenario.Script {
 
-    /** Enough that the new node gets a clear share, and few enough to check each. */
+    /**
+     * The number of keys. They are enough that the new node gets a visible share, and few enough to
+     * check each of them.
+     */
     private static final int KEYS = 200;
 
     private final ScenarioOperations operations;

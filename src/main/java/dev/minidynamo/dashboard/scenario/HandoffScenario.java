@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * So many owners die that a write needs a fallback. The fallback keeps the write as a hint, and
- * delivers it later (Dynamo §4.6). If the cluster cannot have a fallback, only one owner dies, and
- * the coordinator keeps the hints.
+ * Kills so many owners of a key that a write needs a fallback. The fallback keeps the write as a
+ * hint, and delivers it later (Dynamo §4.6). If the cluster cannot have a fallback, only one owner
+ * dies, and the coordinator keeps the hints.
  */
 final class HandoffScenario implements Scenario.Script {
 

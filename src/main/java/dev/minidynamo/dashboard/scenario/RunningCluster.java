@@ -31,11 +31,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The real nodes, as one run of a scenario uses them. Users can do the same with the page and curl.
+ * Gives one run of a scenario access to the real nodes. It does nothing that a user could not also
+ * do with the page and curl.
  */
 final class RunningCluster implements ScenarioCluster {
 
-    /** Long enough for a node to start on a slow machine. */
+    /**
+     * The maximum time to wait for a condition. It is long enough for a node to start on a slow
+     * machine.
+     */
     private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
 
     /** The time for which a request is repeated if a node does not accept it. */
@@ -196,7 +200,10 @@ final class RunningCluster implements ScenarioCluster {
         setHintDeliveryEnabled(true);
     }
 
-    /** Ends the settings twice, because nodes that are down do not receive the first request. */
+    /**
+     * Calls {@code endFaults} twice: nodes that are down miss the first request to end the
+     * temporary settings, so it is repeated once all nodes are up.
+     */
     @Override
     public void heal(Consumer<String> evidence) throws InterruptedException {
         settings.clear();

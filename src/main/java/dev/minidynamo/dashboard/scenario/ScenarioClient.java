@@ -37,10 +37,16 @@ import java.util.stream.Stream;
 /** The requests of scenarios to the nodes of a running cluster. */
 final class ScenarioClient {
 
-    /** Short, because a paused node never answers, and must not hold up a step. */
+    /**
+     * The timeout for a node's report. It is short, because a paused node never answers and must
+     * not hold up a step.
+     */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longer than a node's own deadline, so that the scenario sees the node's answer. */
+    /**
+     * The timeout of a request for a key. It is longer than a node's own deadline, so that the
+     * scenario sees the node's answer.
+     */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private static final KeyQuery STRICT = KeyQuery.NONE.mode("strict");

@@ -7,7 +7,8 @@ import java.util.Map;
 /**
  * How a script wants the pages to show its run.
  *
- * @param loaded by node, what its card says about its start, such as "found 5 hints on its disk"
+ * @param loaded maps a node's name to the text on its card about what it has loaded at its start,
+ *     such as "found 5 hints on its disk"
  * @param faultMillis the replay opens at the last fault before this time; if it is null, at the
  *     last fault of the run
  */

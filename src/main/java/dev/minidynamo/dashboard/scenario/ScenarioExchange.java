@@ -8,12 +8,13 @@ import java.util.List;
  * A request of a scenario and its response, as the pages show them.
  *
  * @param key the key that the big screen follows after this request
- * @param request such as "Put mint into tea through n1". It names a quorum or a mode that is not
- *     the default
+ * @param request such as "Put mint into tea through n1". It names the quorum and the mode only if
+ *     they are not the defaults
  * @param values the values that a read has found
  * @param outcome such as "stored" or "503 rejected"; empty if there are values
  * @param why a sentence that explains the response, or an empty text
- * @param sideBySide whether it is a part of a comparison, which replaces the earlier requests
+ * @param sideBySide whether this exchange is one side of a comparison. The pages show a comparison
+ *     instead of the earlier requests
  * @param writes in a comparison, the writes that competed for the key, oldest first
  */
 public record ScenarioExchange(

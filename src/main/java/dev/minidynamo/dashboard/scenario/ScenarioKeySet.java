@@ -37,12 +37,15 @@ final class ScenarioKeySet {
      */
     static final int SHOWN = 5;
 
-    /** Ends the search on a ring in which hardly any key has the wanted owners. */
+    /**
+     * The number of keys that are tried in a search for keys with certain owners. The limit ends
+     * the search on a ring in which hardly any key has these owners.
+     */
     private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
 
     static final String COPIES_APPEAR = "Each owner gets a copy. Green values are current.";
 
-    /** Which of its two values a key gets. */
+    /** Each key has two values that a scenario can write. This enum selects one of them. */
     enum Word {
         FIRST,
         SECOND
@@ -142,7 +145,7 @@ final class ScenarioKeySet {
 
     /**
      * Returns the numbers of keys that {@code owner} owns. Prefers keys that the coordinator owns
-     * too, because otherwise it could be both their coordinator and their fallback.
+     * too, because otherwise the coordinator could also be their fallback.
      */
     private List<Integer> ownedBy(String owner, String coordinator) {
         return ownedBy(
@@ -205,7 +208,8 @@ final class ScenarioKeySet {
     }
 
     /**
-     * Like {@link #put}, but in sloppy mode. The response appears beside that of the strict mode.
+     * Like {@link #put}, but in sloppy mode. The pages show the response beside the response to the
+     * strict writes.
      */
     void putSloppily(String coordinator, Word word, String why) {
         write(

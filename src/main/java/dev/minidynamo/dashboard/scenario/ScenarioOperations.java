@@ -206,7 +206,6 @@ final class ScenarioOperations {
                         + duration(tookMillis));
     }
 
-    /** Carries out an action on several nodes at the same time. */
     private void actInParallel(Action action, String... nodes) {
         try {
             Stream.of(nodes)

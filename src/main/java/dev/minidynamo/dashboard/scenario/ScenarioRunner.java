@@ -82,7 +82,10 @@ final class ScenarioRunner implements ScenarioOperations.Log {
     private long tookMillis;
     private @Nullable Stop stop;
 
-    /** {@link ScenarioService#start} explains {@code waitsForUser} and {@code pause}. */
+    /**
+     * Creates a runner; see {@link ScenarioService#start} for {@code waitsForUser} and {@code
+     * pause}.
+     */
     ScenarioRunner(
             Scenario scenario,
             boolean waitsForUser,

@@ -114,7 +114,7 @@ public final class ScenarioService {
      *
      * @param waitsForUser whether each pause lasts until {@link #next} is called
      * @param pause how long the run waits before each step, and before the final healing. If it is
-     *     zero, not even a run that waits for the user pauses before the healing
+     *     zero, there is no pause before the healing, even if {@code waitsForUser} is true
      */
     public synchronized ScenarioRun start(String name, boolean waitsForUser, Duration pause) {
         Scenario scenario = find(name).scenario();
@@ -132,7 +132,6 @@ public final class ScenarioService {
         return current.snapshot();
     }
 
-    /** Returns the run that is in progress, if there is one. */
     public Optional<ScenarioRun> running() {
         return activeRunner().map(ScenarioRunner::snapshot);
     }
@@ -174,7 +173,6 @@ public final class ScenarioService {
         }
     }
 
-    /** Throws an exception if a scenario is running. */
     public synchronized void requireNoneRunning() {
         if (current != null && current.running()) {
             throw new ControlException(

@@ -50,8 +50,8 @@ public record ScenarioStory(
             long tookMillis) {
 
         static Line of(Step step, boolean current) {
-            // The page usually hides the first healing, so it shows the last one without the word
-            // "again".
+            // The page usually hides the first healing step, so it drops the word "again" from the
+            // title of the last healing step.
             boolean again = step.title().equals(ScenarioRunner.LAST_HEALING_TITLE);
             return new Line(
                     again ? ScenarioRunner.HEALING_TITLE : step.title(),

@@ -12,8 +12,9 @@ import org.springframework.web.util.UrlPathHelper;
 import java.util.List;
 
 /**
- * Lets a request for {@code /control} accept JSON whatever its {@code Accept} header says. {@link
- * FormResponses} replaces the JSON if the header names HTML, as that of a browser does.
+ * Allows a JSON response to a request for {@code /control}, whatever its {@code Accept} header
+ * says. If the header names HTML, as a browser's header does, {@link FormResponses} replaces the
+ * JSON.
  */
 public final class ControlContentNegotiation extends HeaderContentNegotiationStrategy {
 

@@ -45,7 +45,10 @@ import java.util.function.Supplier;
 @RequestMapping("/control")
 class ControlController {
 
-    /** Enough to reach every node, and few enough to store while the user waits. */
+    /**
+     * The number of sample keys. They are enough to put keys on every node, and few enough to be
+     * stored while the user waits.
+     */
     private static final int SAMPLE_KEYS = 100;
 
     /** The answer to an action that was carried out. */

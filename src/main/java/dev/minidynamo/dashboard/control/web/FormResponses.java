@@ -93,8 +93,9 @@ class FormResponses implements ResponseBodyAdvice<Object> {
     }
 
     /**
-     * Whether the sender can still ask the user for a confirmation. This holds for an unconfirmed
-     * form, and for a page's script that sends {@code X-Ask-First}.
+     * Whether the sender of the request can ask the user for a confirmation. A form can, unless the
+     * user has already confirmed it. A page's script can if it sends the header {@code
+     * X-Ask-First}.
      */
     boolean canAsk() {
         return isUnconfirmed() || request.getHeader("X-Ask-First") != null;

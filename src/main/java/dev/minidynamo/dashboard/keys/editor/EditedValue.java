@@ -104,7 +104,10 @@ public record EditedValue(byte[] bytes, String type, long expiresAtMillis) {
         return hasContentOf(stored) && expiresAtMillis == stored.expiresAtMillis();
     }
 
-    /** Whether the stored value is what the same form has written a moment ago. */
+    /**
+     * Whether this value repeats a write that the same form has made a moment ago: the stored value
+     * has the same content, and expires at most a little earlier.
+     */
     public boolean isRepetitionOf(StoredValue stored) {
         long later = expiresAtMillis - stored.expiresAtMillis();
         return hasContentOf(stored) && later >= 0 && later < RESEND_MILLIS;

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 /** Checks and indents JSON without converting it, so numbers and escapes stay as they are. */
 final class JsonText {
 
-    /** Half of the usual limit of a value, so that an indented text can be saved again. */
+    /**
+     * The maximum length of an indented text. It is half of the usual size limit of a value, so
+     * that the indented text can be saved again.
+     */
     static final int MAX_INDENTED_CHARACTERS = 512 << 10;
 
     private static final Pattern JSON_TYPE =

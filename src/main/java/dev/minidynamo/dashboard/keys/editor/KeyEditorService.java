@@ -163,8 +163,9 @@ public class KeyEditorService {
     }
 
     /**
-     * Returns the write that a change would replace although the read has not returned it, or null.
-     * A cart has none, because it keeps the values that its writer has not seen.
+     * Returns a write that {@code read} has missed and that a change of the key would replace; null
+     * if there is none. For a cart, the result is always null, because a cart keeps the values that
+     * the writer has not seen.
      */
     public @Nullable UnreadWrite unreadWrite(StoredKey read) {
         ClusterSnapshot snapshot = poller.snapshot();

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param state how its copy compares with the others; see {@link KeyCopyComparison.State}
  * @param note the state in words; empty if the copy is current and the page shows its value
- * @param unseen whether the copy is current, and the page shows another value
+ * @param unseen whether the copy is current but differs from the value that the page shows
  * @param writtenMillis the time of the copy's newest write; 0 without a copy
  * @param waiting the names of the nodes that keep a hint of the key for this node; may be empty
  */

@@ -29,7 +29,10 @@ public record StoredValue(
         String writer,
         long writtenMillis) {
 
-    /** Enough to recognise the format of a file. */
+    /**
+     * The number of bytes that are shown in hexadecimal. They are enough to recognise the format of
+     * a file.
+     */
     private static final int HEX_BYTES = 128;
 
     static StoredValue of(SiblingValue value) {

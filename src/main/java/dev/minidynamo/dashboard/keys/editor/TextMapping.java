@@ -143,7 +143,10 @@ public record TextMapping(Mark mark, LineEnds lineEnds, Json json) {
         return ((marked ? MARK : "") + text).getBytes(exact);
     }
 
-    /** Says how the text differs from the bytes; empty if there is nothing to see. */
+    /**
+     * Returns a note that tells the user how the shown text differs from the stored bytes; empty if
+     * there is no visible difference.
+     */
     public String note() {
         if (lineEnds == LineEnds.MIXED) {
             return "The lines of this value end in different ways. "

@@ -26,10 +26,16 @@ import java.util.TreeMap;
  */
 public final class FileFolders {
 
-    /** Stands for the keys outside of folders, and for those of the folders beyond the limit. */
+    /**
+     * The name under which keys are counted if they are in no folder, or if their folder was found
+     * after {@link #MAX_FOLDERS} was reached.
+     */
     static final String OTHERS = "";
 
-    /** Limits the list so that a user can still choose from it, and the choice fits into a URL. */
+    /**
+     * The number of folders that are listed. They are few enough that a user can choose among them,
+     * and that the choice fits into a URL.
+     */
     static final int MAX_FOLDERS = 50;
 
     private static final KeyFolderQuery TOP = new KeyFolderQuery("", "", "", 1);
@@ -70,7 +76,10 @@ public final class FileFolders {
         return TOP.isFolder(key) ? TOP.rowOf(key) : OTHERS;
     }
 
-    /** Returns the value of a folder's checkbox, which is short however long its name is. */
+    /**
+     * Returns the value of a folder's checkbox. It is a hash of the folder's name, so it is short
+     * even if the name is long.
+     */
     static String idOf(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.ISO_8859_1);
         return Long.toHexString(Bytes.hash(bytes, 0, bytes.length));

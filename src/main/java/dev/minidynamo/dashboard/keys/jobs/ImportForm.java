@@ -101,7 +101,9 @@ public record ImportForm(
         return options.has(ImportOption.PREFIX) ? options.text(ImportOption.PREFIX) : null;
     }
 
-    /** Returns the value of the option with this word, or an empty text. */
+    /**
+     * Returns the value of the option whose name is {@code word}; empty if the option is not set.
+     */
     public String value(String word) {
         return Stream.of(ImportOption.values())
                 .filter(option -> option.word().equals(word))

@@ -18,10 +18,13 @@ import java.util.function.Supplier;
 @Service
 public class KeyJobs {
 
-    /** Each job holds two batches in memory. */
+    /** The number of jobs that may run at a time. Each holds two batches in memory. */
     static final int MAX_RUNNING = 2;
 
-    /** The number of jobs whose results can still be opened. Dismissed ones go first. */
+    /**
+     * The number of jobs whose results can still be opened. To make room, jobs that a user has
+     * dismissed are dropped first.
+     */
     static final int MAX_KEPT = 32;
 
     private final Map<String, KeyJob> jobs = new LinkedHashMap<>();

@@ -45,10 +45,16 @@ import java.util.stream.Stream;
 @Service
 public class PageImport {
 
-    /** After this time, the page shows the progress of a check instead of its result. */
+    /**
+     * How long a preview waits for the check of the file. If the check takes longer, the page shows
+     * its progress instead of its result.
+     */
     private static final Duration PREVIEW_PATIENCE = Duration.ofMillis(700);
 
-    /** How long Import waits for the check of a prefix that was typed just before. */
+    /**
+     * How long the start of an import waits for the check of the file. A check may still be running
+     * if the user has just typed a new prefix.
+     */
     private static final Duration START_PATIENCE = Duration.ofSeconds(5);
 
     /**

@@ -19,7 +19,10 @@ public class StoreFolderCounts {
     /** The most pages of the list that are requested. Each one makes every node scan its index. */
     private static final int MAX_PAGES = 4;
 
-    /** A count is {@code certain} if the nodes agree, and are enough for a read. */
+    /**
+     * The number of keys in a folder of the store. {@code certain} has the same meaning as in
+     * {@link KeyCount}.
+     */
     public record Count(long keys, boolean certain) {
 
         static Count of(KeyCount count) {

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class UploadCheck {
 
-    /** All that the result depends on. */
+    /** Everything besides the file that the result of a check depends on. */
     record Input(ImportOptions options, boolean keepsExisting, KeyApiDescription limits) {}
 
     private final Uploads.Upload upload;
@@ -83,8 +83,9 @@ final class UploadCheck {
     }
 
     /**
-     * Whether this check is valid for the given input. The input may also name the key field that
-     * this check has found.
+     * Whether the result of this check also applies to {@code other}. It does if {@code other}
+     * equals the input of this check, or differs only by naming the key field that this check has
+     * found.
      */
     boolean covers(Input other) {
         return input.equals(other)
@@ -129,7 +130,7 @@ final class UploadCheck {
         }
     }
 
-    /** Call it only when the check has its result. */
+    /** Returns the folders of the file. Must be called only after the check has finished. */
     FileFolders folders() {
         return folders;
     }

@@ -38,7 +38,10 @@ public class Uploads {
 
     public static final long MAX_FILE_BYTES = 256L << 20;
 
-    /** Beyond these limits, the file that has waited longest is dropped. */
+    /**
+     * The number of files that are kept. If there are more, or if they are too large together, the
+     * file that has waited longest is dropped.
+     */
     static final int MAX_FILES = 16;
 
     private static final Duration KEPT = Duration.ofHours(1);
@@ -78,7 +81,10 @@ public class Uploads {
             return size;
         }
 
-        /** Returns the file as a value; throws a {@link KeysException} if it cannot be one. */
+        /**
+         * Returns the file as the value of a key; throws a {@link KeysException} if it is too large
+         * for a value.
+         */
         public Body body() throws IOException {
             if (size > KeyLimits.MAX_VALUE_BYTES) {
                 throw new KeysException("This file is too large for a value.");
@@ -96,7 +102,10 @@ public class Uploads {
             }
         }
 
-        /** Returns the parameter of an address that names this folder, or an empty text. */
+        /**
+         * Returns the query parameter for the folder that {@link #noteFolder} has recorded; empty
+         * if there is none.
+         */
         public synchronized String folderParameter() {
             return folder == null || folder.isEmpty() ? "" : "prefix=" + EncodedKey.encode(folder);
         }
@@ -177,7 +186,10 @@ public class Uploads {
         this.maxFileBytes = maxFileBytes;
     }
 
-    /** Keeps a file, or its first part. The methods throw a {@link KeysException} if they fail. */
+    /**
+     * Keeps a new file, or its first part. Like the other methods of this class, throws a {@link
+     * KeysException} if it fails.
+     */
     public synchronized Upload add(String name, Body content) {
         try {
             Upload upload = new Upload(ValueTextDecoder.truncate(name, 200), content.contentType());

@@ -12,14 +12,14 @@ import java.util.List;
 /** What each node has of the open key, as the page Keys shows it. */
 public record KeyCopiesView(long atMillis, List<Card> cards) {
 
-    /** {@code written} is empty if the node has no copy. */
+    /** The card of one node. {@code written} is empty if the node has no copy. */
     public record Card(NodeHead head, NodeCopy copy, String written) {}
 
     /**
      * A value that has replaced the one on the page.
      *
      * @param holders says which nodes have it; empty if there is no such value
-     * @param address opens the key again
+     * @param address the address that opens the key again, to show the new value
      */
     public record News(String holders, List<ValueLabel> values, String address) {}
 

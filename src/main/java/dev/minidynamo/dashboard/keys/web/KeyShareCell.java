@@ -34,7 +34,8 @@ public record KeyShareCell(
     }
 
     /**
-     * {@code percent} is empty if the bar is full, or if it shows what a stopped node has missed.
+     * The bar of a cell. {@code percent} is empty if the bar is full, or if the bar shows what a
+     * stopped node has missed.
      */
     public record Bar(long current, long owned, String percent) {}
 

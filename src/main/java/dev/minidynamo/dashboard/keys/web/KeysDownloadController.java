@@ -39,7 +39,10 @@ import java.util.List;
 @Controller
 class KeysDownloadController {
 
-    /** Keeps the name of an export within the 255 bytes that file systems allow. */
+    /**
+     * The maximum length of the prefix in the file name of an export. It keeps the name within the
+     * 255 bytes that file systems allow.
+     */
     private static final int MAX_NAME_CHARACTERS = 50;
 
     private final KeysService keys;

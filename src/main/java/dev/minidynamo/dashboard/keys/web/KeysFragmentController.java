@@ -33,7 +33,10 @@ import java.util.concurrent.TimeUnit;
 @RestController
 class KeysFragmentController {
 
-    /** After this time, the page gets the state of the nodes without the list. */
+    /**
+     * How long an update waits for the nodes to count the list. If they take longer, the page gets
+     * the state of the nodes without the list.
+     */
     private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     record Health(HealthView health, String address, boolean readOnly) {}
@@ -93,7 +96,10 @@ class KeysFragmentController {
                 new Health(moment.cluster().health(), address, settings.readOnly()));
     }
 
-    /** One open list. The nodes work on at most one of its counts at a time. */
+    /**
+     * The list on one open page. A new count of the list begins only after the previous count has
+     * ended.
+     */
     private final class ListView implements EventStreamHub.PageView {
         private final KeysAddress address;
         private final @Nullable String seen;

@@ -36,7 +36,7 @@ class KeysViews {
                 address, counter, moment, shown.stream().map(KeyListView.Job::of).toList());
     }
 
-    /** {@code seen} has the versions that the page shows. */
+    /** Returns the view of a key's copies. {@code seen} has the versions that the page shows. */
     KeyCopiesView copies(EncodedKey key, @Nullable String seen, Moment moment) {
         return KeyCopiesView.of(editor.copies(key, seen, moment.snapshot()), moment.cluster());
     }

@@ -92,7 +92,10 @@ class ConsoleController {
                 .addObject("question", ConsoleQuestion.about(fields, poller.snapshot()));
     }
 
-    /** Adds the result to {@code answer}, and returns what the console shows afterwards. */
+    /**
+     * Sends the console's request, and adds its result to the model {@code answer}. Returns the
+     * form that the console shows afterwards.
+     */
     private ConsoleForm send(ConsoleFields fields, ModelMap answer) {
         try {
             ConsoleForm form = fields.request(poller.snapshot());

@@ -57,7 +57,7 @@ class HintListPart {
             String problem,
             long atMillis) {}
 
-    /** {@code hintList} is null if no list is open. */
+    /** The model of the fragment. {@code hintList} is null if no list is open. */
     record Hints(@Nullable Listing hintList, DisplayFormat words) {}
 
     private static final DisplayFormat WORDS = new DisplayFormat();

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 @Component
 class LiveFragments {
 
-    /** As many as fit below the table. */
+    /** The number of recent events that are shown. This many fit below the table. */
     private static final int LAST_EVENTS = 3;
 
     private static final DisplayFormat WORDS = new DisplayFormat();
@@ -105,7 +105,10 @@ class LiveFragments {
         this.settings = settings;
     }
 
-    /** Makes the nodes report the key of a request; returns null if it has no valid key. */
+    /**
+     * Includes the console's key in the next polls of the nodes, and returns it. Returns null if
+     * {@code target} has no valid key.
+     */
     @Nullable Key choose(ConsoleTarget target) {
         try {
             Key key = target.encodedKey().key();
@@ -128,7 +131,10 @@ class LiveFragments {
         return keys;
     }
 
-    /** Returns the answers of the replicas in the console, if the page waits for late ones. */
+    /**
+     * Returns the updated fragment with the replicas' answers to the console's last request. The
+     * result is empty unless the page is waiting for a replica that had not answered yet.
+     */
     Optional<Fragment> lateAnswersAt(Moment moment, LivePageQuery query) {
         return Optional.ofNullable(query.answer())
                 .map(id -> lateAnswers.after(moment.snapshot(), id))

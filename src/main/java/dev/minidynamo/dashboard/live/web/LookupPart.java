@@ -29,7 +29,10 @@ class LookupPart {
 
     private static final DisplayFormat WORDS = new DisplayFormat();
 
-    /** {@code lookup} is null without a valid key, and {@code lookupProblem} then says why. */
+    /**
+     * The model of the fragment. If there is no valid key, {@code lookup} is null and {@code
+     * lookupProblem} says why.
+     */
     record Lookup(
             @Nullable KeyVersions lookup,
             String lookupProblem,

@@ -19,10 +19,13 @@ final class RecentAnswers<Q, A> {
      */
     private static final long REFRESH_MILLIS = 2_000;
 
-    /** A slow node must not hold back the rest of the page for longer. */
+    /**
+     * How long to wait for an answer. It is short, so that a slow node does not hold back the rest
+     * of the page.
+     */
     private static final long MAX_WAIT_MILLIS = 300;
 
-    /** One for each page that can be open. */
+    /** The number of queries whose answers are cached: one for each page that can be open. */
     private static final int MAX_QUERIES = 100;
 
     private record Answered<A>(A answer, long atMillis) {}
