@@ -54,7 +54,7 @@ public final class FakeNode implements AutoCloseable {
     /** Whether it refuses requests for keys. */
     public volatile boolean refuses;
 
-    /** Requests for keys wait for this. */
+    /** The node answers requests for keys only once this future is complete. */
     volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
 
     volatile boolean hintsPaused;

@@ -13,7 +13,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import java.util.List;
 import java.util.Queue;
 
-/** The stubs report no copies, so every key may have a value. */
+/**
+ * Tests the question that a console asks before it changes a key which the page has filled in. The
+ * stub nodes report no copies, so the console assumes that every key may have a value.
+ */
 @Tag("slow")
 class FilledKeyTest extends AbstractDashboardTest {
 

@@ -50,7 +50,8 @@ class FragmentsTest extends AbstractDashboardTest {
         "/keys?prefix=&key=lunch, prefix=&key=lunch&page=keys&list=true, 5"
     })
     void anUpdatedPageEqualsAReloadedOne(String address, String query, int count) throws Exception {
-        // A sample can come between the two requests.
+        // The comparison is repeated, because a new poll of the nodes can change the page between
+        // the two requests.
         await().untilAsserted(() -> {
             String page = withoutTimes(body(get(address)));
             JsonNode fragments = fragments(query);

@@ -27,7 +27,7 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
      * @param cells the remarks on its copies or counts
      * @param hints its cell in the row Hints
      * @param lacks its figure "Keys it lacks"
-     * @param charted the last point of its line in the chart of these keys
+     * @param charted the last point of its line in the chart of the keys that nodes lack
      */
     public record Column(
             String node,
@@ -43,7 +43,8 @@ public record PageFrame(String headline, List<Column> columns, List<String> even
     }
 
     /**
-     * Checks that no part contradicts another, and that these nodes look healthy while they are up.
+     * Checks that no part of the page contradicts another, and that the {@code healthy} nodes show
+     * no damage while they are up.
      */
     public void check(Set<String> healthy) {
         for (Column column : columns) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Figures, durations and counts in words. */
 class DisplayFormatTest {
 
     @Test

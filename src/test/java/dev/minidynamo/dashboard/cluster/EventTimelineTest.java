@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What happened in the cluster, in one list. */
 class EventTimelineTest {
 
     private final EventTimeline timeline =

@@ -72,14 +72,16 @@ public final class SampleSnapshots {
         return new NodeProcessView(new NodeId(id), id + ":1", state, 7L, 0, null, 0, note, true);
     }
 
-    /** The same cluster, with another snapshot of one of its nodes. */
+    /**
+     * Returns the same cluster, in which the snapshot of one node is replaced by {@code changed}.
+     */
     public static ClusterSnapshot with(ClusterSnapshot all, NodeSnapshot changed) {
         List<NodeSnapshot> nodes =
                 all.nodes().stream().map(n -> n.id().equals(changed.id()) ? changed : n).toList();
         return new ClusterSnapshot(NOW, all.ring(), nodes, all.links());
     }
 
-    /** The same cluster, with another report of one of its nodes. */
+    /** Returns the same cluster, in which one node has sent a report with the given fields. */
     public static ClusterSnapshot told(
             ClusterSnapshot all, String id, Map<String, Object> response) {
         NodeSnapshot old =

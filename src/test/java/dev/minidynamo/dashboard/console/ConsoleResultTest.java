@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What is told of a request: its outcome, what each replica said, and its way step by step. */
+/** Tests what the console shows of a request: its outcome, each replica's answer, and its steps. */
 class ConsoleResultTest {
 
     private static final ClusterConfig CONFIG = SampleSnapshots.cluster(3);

@@ -29,7 +29,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A new node that may have joined must not be left behind as a dead member. */
+/**
+ * Tests the addition of a node. A new node that may have joined the ring must not be left behind as
+ * a dead member.
+ */
 class ControlServiceTest {
 
     private static final NodeId N2 = new NodeId("n2");

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** What is told of a change of the ring before it is made. */
 class RingChangePreviewTest {
 
     private static final NodeId N4 = new NodeId("n4");

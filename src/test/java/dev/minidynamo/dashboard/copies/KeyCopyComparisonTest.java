@@ -53,7 +53,11 @@ class KeyCopyComparisonTest {
         return Siblings.NONE.including(version(number)).adding(live(number, Cell.NEVER));
     }
 
-    /** "-" is no copy, "?" a node that has not reported the key, and "+fish" a hint. */
+    /**
+     * Returns the report of a node. {@code has} is the value of its copy, or "-" for no copy, or
+     * "?" if the node has not reported the key. A leading plus, as in "+fish", makes the value a
+     * hint.
+     */
     private static LatestNodeCopiesReport node(String has) {
         Cell cell = CELLS.get(has.replace("+", ""));
         CellPreview preview = cell == null ? null : CellPreview.of(cell, 1_000);

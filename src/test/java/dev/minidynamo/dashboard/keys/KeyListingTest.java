@@ -117,7 +117,10 @@ class KeyListingTest {
                 .isEqualTo("100: ");
     }
 
-    /** n1 and n2 have the same copies, and n3 is on the other side. The columns are tallies. */
+    /**
+     * n1 and n2 have the same copies, and n3 is on the other side of a split. Each row has the
+     * tallies of n1 and of n3, and then the expected remarks about these two nodes.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -102,7 +102,7 @@ class ClusterHeadlineTest {
                 .startsWith("n2 is down and n5 needs n2 to catch up, ");
     }
 
-    /** n2 has started 20 seconds ago, and is up since 12 seconds, like n3. */
+    /** n2 started 20 seconds ago. Both n2 and n3 have been up for 12 seconds. */
     @ParameterizedTest
     @CsvSource({
         "60, 60, n2 is back: it loaded a snapshot and replayed 0 records of its log",
@@ -155,7 +155,7 @@ class ClusterHeadlineTest {
                 .startsWith(start);
     }
 
-    /** n2 has started 5 seconds ago. All nodes are up since {@code upSeconds}. */
+    /** n2 started 5 seconds ago. All nodes have been up for {@code upSeconds}. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The ring as the page draws it. */
 class RingGeometryTest {
 
     @Test

@@ -12,7 +12,9 @@ import java.util.Map;
 
 class SetAsideOnThePageTest {
 
-    /** The reports of the other nodes lack the field, like those of older releases. */
+    /**
+     * Only n2 reports the field {@code setAside}. The other nodes omit it, as older releases do.
+     */
     @Test
     void thePageSaysHowManyValuesANodeHasSetAsideAndHowToReadThem() {
         Map<String, Object> store =

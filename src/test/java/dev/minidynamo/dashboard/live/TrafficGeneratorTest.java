@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A run of five turns, which reads and writes each of the five keys once. */
+/**
+ * Tests the traffic generator with a run of five turns, which reads and writes each of its five
+ * keys once.
+ */
 @Tag("slow")
 class TrafficGeneratorTest {
 

@@ -41,10 +41,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
-/** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
+/**
+ * Tests the proxy with stub nodes, in situations that real nodes cannot produce on demand. {@code
+ * KeyProxyIT} tests it with real nodes.
+ */
 @Tag("slow")
 class KeyProxyHandlerTest {
-    /** More than the buffers of the sockets between a node and a client hold. */
+    /** A value that is too large to fit into the socket buffers between a node and a client. */
     private static final byte[] LARGE = new byte[32 << 20];
 
     private static final String PAGE = "http://shop.example";
@@ -227,7 +230,9 @@ class KeyProxyHandlerTest {
                 await().until(() -> received.size() == KeyProxyHandler.MAX_CONNECTIONS);
             }
         }
-        // A probe may overtake one of these requests, take its place in the queue, and leave again.
+        // The short request below checks whether the queue is full. It may overtake one of the long
+        // requests, take its place in the queue, and then time out. So each attempt first adds
+        // another long request.
         await().until(() -> {
             begin("/kv/a?timeout=60000");
             return send("GET", "/kv/a?timeout=1", "", "").text().contains("too many");

@@ -203,7 +203,7 @@ final class ModelCluster implements ScenarioCluster {
         return nodes.stream().map(NodeId::value).filter(this::reachable).toList();
     }
 
-    /** Lets handoff and anti-entropy do what they are allowed to do. */
+    /** Delivers hints and runs anti-entropy for all reachable nodes, as far as each is enabled. */
     private void settle() {
         for (String node : nodes()) {
             if (!reachable(node)) {

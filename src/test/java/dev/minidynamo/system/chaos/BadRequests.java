@@ -11,10 +11,13 @@ import java.util.stream.Stream;
 /** Makes requests for a route whose path, query, headers or body are wrong. */
 final class BadRequests {
 
-    /** Text that must not begin a line of a log. */
+    /**
+     * A text that requests send after a line break. If a line of a log begins with it, a client was
+     * able to forge that line.
+     */
     static final String FORGED = "FORGED";
 
-    /** Text that is too long for an error to repeat. */
+    /** A text that is so long that no error message may quote it in full. */
     static final String LONG = "z".repeat(3_000);
 
     record Request(String method, String target, String headers, String body) {}
@@ -29,7 +32,10 @@ final class BadRequests {
                          + " writer_id zone")
                             .split(" "));
 
-    /** Some values are right, so that a request gets past its first checks. */
+    /**
+     * The values that are put into paths and queries. Some are valid, so that a request can get
+     * past a route's first checks.
+     */
     private static final List<String> IN_URLS =
             List.of(
                     "",

@@ -178,13 +178,16 @@ public final class ChaosHistory {
         }
     }
 
-    /** The write was refused before it was sent to any replica, or never reached its node. */
+    /**
+     * Records a write that was refused before it was sent to any replica, or that never reached its
+     * node.
+     */
     synchronized void rejected(Write write) {
         rejected++;
         write.rejected = true;
     }
 
-    /** Nobody knows whether the write is stored. */
+    /** Records a write of which the client does not know whether it was stored. */
     synchronized void unknown() {
         unknown++;
     }

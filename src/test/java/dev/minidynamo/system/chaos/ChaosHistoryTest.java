@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What the history of {@link ChaosIT} lets pass, and what it does not. */
+/** Tests which histories {@link ChaosHistory} accepts, and which it reports as violations. */
 class ChaosHistoryTest {
 
     private static final String FIRST = "1000-n1-a";

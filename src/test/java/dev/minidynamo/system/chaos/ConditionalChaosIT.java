@@ -39,12 +39,17 @@ class ConditionalChaosIT {
     private static final long SEED = Long.getLong("dynamo.chaos.seed", 1);
     private static final long SECONDS = Long.getLong("dynamo.chaos.seconds", 0);
 
-    /** On a busy machine, cold nodes need more than the default timeout for competing writes. */
+    /**
+     * The path of the contended key. The timeout is long, because on a busy machine, newly started
+     * nodes need more than the default for competing writes.
+     */
     private static final String TARGET = "/kv/log?mode=strict&timeout=8000";
 
     private static final int APPENDS_PER_PHASE = 15;
 
-    /** Ends a long run before the value reaches its limit of 1 MiB. */
+    /**
+     * A run ends when the value has this length, so that it never reaches the size limit of 1 MiB.
+     */
     private static final int MAX_VALUE_CHARS = 900_000;
 
     private final Random random = new Random(SEED);

@@ -319,7 +319,10 @@ class HttpFuzzIT {
         assertThat(cluster.log("n1")).doesNotContain("OutOfMemoryError");
     }
 
-    /** 10,000, or as many as this process may open. */
+    /**
+     * Returns the number of sockets to open: 10,000, or fewer if this process may not open that
+     * many files.
+     */
     private static int mostSockets() {
         return ManagementFactory.getOperatingSystemMXBean()
                         instanceof UnixOperatingSystemMXBean unix
@@ -332,7 +335,10 @@ class HttpFuzzIT {
                 : 1_000;
     }
 
-    /** Opens connections without waiting for them; every other one begins a request. */
+    /**
+     * Opens connections without waiting until they are established. Every second connection sends
+     * the beginning of a request.
+     */
     private static void open(int count, List<SocketChannel> open) throws IOException {
         ByteBuffer beginning =
                 ByteBuffer.wrap("PUT /kv/slow HTTP/1.1\r\nHo".getBytes(StandardCharsets.US_ASCII));

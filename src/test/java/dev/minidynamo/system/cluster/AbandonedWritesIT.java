@@ -46,8 +46,8 @@ class AbandonedWritesIT {
     @Test
     void noAttemptOfImportDeleteOrPutWinsLater() throws Exception {
         try (RealCluster cluster = RealCluster.hosted(3).start()) {
-            // n1 is paused only after a command has asked it for the time, so the command's write
-            // is held there.
+            // A command first asks n1 for the time. The link pauses n1 only after that, so the
+            // command's write gets stuck at n1.
             try (HeldWrite link = new HeldWrite(cluster, "n1")) {
                 store(cluster, link.url(), "k/", "old", "new");
             }

@@ -72,7 +72,10 @@ class ChangedClusterIT {
         await().atMost(PATIENCE).until(() -> isAccepted(url(0) + "/control/" + path));
     }
 
-    /** A join can take longer than a request waits, and must not be asked for a second time. */
+    /**
+     * Requests a join, and returns whether it was accepted. A timeout counts as accepted, because a
+     * join can take longer than the request waits, and must not be requested twice.
+     */
     private boolean isAccepted(String url) {
         try {
             return requests.send("POST", url, "", "Origin", url(0)).statusCode() == 200;
@@ -102,12 +105,12 @@ class ChangedClusterIT {
         assertThat(requests.send("PUT", url(1) + "/kv/lunch", "soup").statusCode()).isEqualTo(204);
         press("nodes");
         awaitRing(ring -> ring.nodes().size() == 2);
-        // Unlike after a removal with the dashboard's button, nodes.json no longer defines the
-        // members after this request.
+        // After a removal through this route, nodes.json no longer defines the members. After a
+        // removal with the dashboard's button, it would.
         String n2 = url(1) + "/admin/ring/nodes/n2";
         await().atMost(PATIENCE).until(() -> requests.send("DELETE", n2, null).statusCode() == 200);
         awaitRing(ring -> ring.nodes().size() == 1);
-        // Until then, the name n2 is not free for a new node.
+        // The name n2 is free for a new node only once n2 has recorded that it has left.
         await().atMost(PATIENCE).until(this::n2HasNotedThatItLeft);
 
         start("--config=none", "--port=" + port, "--nodes=2");
@@ -150,7 +153,10 @@ class ChangedClusterIT {
         aNodeThatMayNotJoinKeepsRunningAndTheStartSaysSo(flags);
     }
 
-    /** The folder of n3 has a key, and does not know which tombstones have been removed. */
+    /**
+     * n3 may not join, because its folder has a key but no record of which tombstones have been
+     * removed.
+     */
     private void aNodeThatMayNotJoinKeepsRunningAndTheStartSaysSo(String[] flags)
             throws IOException {
         Path ofN3 = folder.path().resolve("data/n3");

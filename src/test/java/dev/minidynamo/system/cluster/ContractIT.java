@@ -39,8 +39,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Holds a running node to the description of its API: requests are made from the description, valid
- * ones and wrong ones, and each answer must be one that it tells of.
+ * Checks a running node against the OpenAPI description of its API. The test generates valid and
+ * invalid requests from the description, and each response must be one that the description lists.
  */
 class ContractIT {
 
@@ -108,7 +108,10 @@ class ContractIT {
                 response -> response.url().contains("/kv"), block.locator(".execute")::click);
     }
 
-    /** Generators take the first type of a body, and need this schema to read and write bytes. */
+    /**
+     * Generators of clients use the first content type of a body. Its schema must have the format
+     * "binary", so that a generated client reads and writes bytes.
+     */
     @Test
     void aValueIsDescribedAsBytes() {
         Map<String, Object> put = description.operation("/kv/{key}", "put");
@@ -404,7 +407,7 @@ class ContractIT {
                 .orElseThrow();
     }
 
-    /** A value that the schema forbids, or null where any is allowed. */
+    /** Returns a value that the schema forbids; null if the schema allows any value. */
     private static String wrongValue(Map<String, Object> schema) {
         if (schema.containsKey("enum")) {
             return "neither";

@@ -28,8 +28,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What an operation costs in things that do not depend on the speed of the machine: syncs of the
- * log, requests between nodes, and their bytes; and how often a node wakes that has nothing to do.
+ * Measures the costs of an operation that do not depend on the speed of the machine: syncs of the
+ * log, requests between nodes, and the bytes of these requests. Also measures how often an idle
+ * node wakes up.
  */
 class CountsIT {
 
@@ -135,7 +136,7 @@ class CountsIT {
         }
     }
 
-    /** Sums over all nodes. */
+    /** Counters, each summed over all nodes. */
     private record Counts(
             double syncs, double records, double requests, double batches, double bytes) {
 

@@ -63,10 +63,16 @@ class ExamplesIT {
     private static final List<String> KEYS =
             List.of("plain", "a#b", "a?b=c&d", "a/b c+d", "100%", "a//b;c");
 
-    /** A proxy that does not answer; the clients have to ask the node itself. */
+    /**
+     * Configures a proxy that does not answer, to check that the clients bypass it and ask the node
+     * directly.
+     */
     private static final Map<String, String> PROXY = Map.of("http_proxy", "http://127.0.0.1:1");
 
-    /** On a busy machine, a timeout would send a shopper to the other side of the split. */
+    /**
+     * A script that gives the shop's requests a long timeout. On a busy machine, a request could
+     * otherwise time out, and its shopper would switch to a node on the other side of the split.
+     */
     private static final String PATIENT_FETCH =
             """
             const send = window.fetch;
@@ -74,7 +80,10 @@ class ExamplesIT {
                 : send(url.includes('timeout') ? url : url + '&timeout=30000', { ...options, signal: null });
             """;
 
-    /** On a busy machine, cold nodes need more than the default timeout for parallel requests. */
+    /**
+     * A script that gives the recipes' requests a long timeout. On a busy machine, newly started
+     * nodes need more than the default for parallel requests.
+     */
     private static final String PATIENT_RECIPES =
             """
             const fetch = (url, options) =>
@@ -95,8 +104,8 @@ class ExamplesIT {
             """;
 
     /**
-     * Follows the chat of the recipes through a burst of ten pages, one more message, a lost
-     * connection and a 503.
+     * A script that runs the chat recipe. The chat must keep up with a burst of messages that fills
+     * ten pages, and then receive one more message despite a lost connection and a 503.
      */
     private static final String LONG_CHAT =
             """
@@ -123,8 +132,9 @@ class ExamplesIT {
             """;
 
     /**
-     * Lets clients compete for a name, a counter and a lock, while their writes end without a clear
-     * result in four ways. Then lets a lock expire.
+     * A script in which clients compete for a name, a counter and a lock. Their writes are
+     * disturbed in the four ways in {@code mishaps}, each of which hides whether the write took
+     * effect. At the end, the script lets a lock expire.
      */
     private static final String CONTENDED_CONDITIONS =
             """
@@ -176,7 +186,11 @@ class ExamplesIT {
             console.log("conditions hold"); // prints: conditions hold
             """;
 
-    /** Loses a login and a logout, lets that login arrive late, and logs out during a renewal. */
+    /**
+     * Code that disturbs the session recipe. The writes of a login and a logout are lost, and the
+     * write of the login arrives later after all. Then a user logs out while the session is being
+     * renewed.
+     */
     private static final String DISTURBED_SESSIONS =
             """
             Session bob = new Session("bob");
@@ -214,7 +228,10 @@ class ExamplesIT {
             System.out.println("renewed " + sessions.find(old)); // prints: renewed Optional.empty
             """;
 
-    /** Merges a sibling that comes in Base64, and does not take an error for an empty cart. */
+    /**
+     * Code that checks that the cart recipe merges a sibling which is returned in Base64, and does
+     * not mistake an error for an empty cart.
+     */
     private static final String UNUSUAL_CARTS =
             """
             String odd = "tea" + (char) 0x7f;
@@ -327,7 +344,10 @@ class ExamplesIT {
         return steps;
     }
 
-    /** A read that has failed leaves its variable empty, and curl would leave the header out. */
+    /**
+     * If a read of the cookbook fails, the variable that should hold its result is empty. curl
+     * would then omit the header with this variable, and send the write without it.
+     */
     @Test
     void theCookbookSendsNoRequestWhoseHeaderHasAnEmptyVariable(@TempDir Path folder)
             throws Exception {

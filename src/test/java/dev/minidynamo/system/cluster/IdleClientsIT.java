@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** More clients that keep idle connections than a process may have files open. */
+/**
+ * Tests a server to which more clients keep idle connections than its process may have open files.
+ */
 class IdleClientsIT {
 
     private static final int FILES = 300;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Nodes come and go while the cluster runs, as a user lets them. */
+/** Tests that a node can join and leave a running cluster. */
 class JoinIT {
 
     private static final int KEYS = 40;

@@ -180,7 +180,10 @@ class ObservedIT {
         assertThat(body("/actuator/info")).contains("\"commit\":{\"id\":\"" + commit + "\"}");
     }
 
-    /** Fields are a released interface, and {@code /debug} is JSON whatever a client accepts. */
+    /**
+     * The fields belong to the released API, so none may disappear. The test also checks that
+     * {@code /debug} returns JSON even to a client that accepts only plain text.
+     */
     @ParameterizedTest
     @MethodSource("objectsOfTheFirstRelease")
     void everythingThatTheFirstReleaseReportedIsStillReported(

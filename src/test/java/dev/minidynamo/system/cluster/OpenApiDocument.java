@@ -88,7 +88,7 @@ record OpenApiDocument(Map<String, Object> root) {
         };
     }
 
-    /** Where and how a value is not what the schema says. */
+    /** Returns where and how a value violates a schema. */
     List<String> violations(Object schemaNode, Object value, String at) {
         Map<String, Object> schema = map(schemaNode);
         List<String> found = new ArrayList<>();
@@ -157,7 +157,7 @@ record OpenApiDocument(Map<String, Object> root) {
         return value instanceof Map<?, ?> object && object.containsKey(name);
     }
 
-    /** In characters, as JSON Schema counts. */
+    /** Returns the length of a text in code points, which is how JSON Schema counts it. */
     private static int length(Object value) {
         String text = value.toString();
         return text.codePointCount(0, text.length());

@@ -13,7 +13,10 @@ import java.time.Duration;
 /** A node that is asked to stop reports that it is not ready, and still serves requests. */
 class ShutdownDrainIT {
 
-    /** Longer than the time that a supervisor gives a node without a drain. */
+    /**
+     * The duration of the drain. It is longer than the time for which a supervisor waits for a node
+     * to stop if no drain is configured.
+     */
     private static final Duration DRAIN = Duration.ofSeconds(9);
 
     @Test
@@ -36,7 +39,8 @@ class ShutdownDrainIT {
             assertThat(read.body()).isEqualTo("value");
             assertThat(read.headers().firstValue("Connection")).hasValue("close");
 
-            // A slow machine can only make the first failure later.
+            // Writes must succeed until the drain is over. A slow machine can only delay the first
+            // failure, so it cannot break this check.
             cluster.await("a write fails", () -> !takesAWrite(cluster));
             assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(DRAIN);
             cluster.await("n1 has ended", () -> !node.isAlive());

@@ -94,8 +94,8 @@ class TerminalDemosIT {
     }
 
     /**
-     * Translates a command to PowerShell by the longest matching row of the page's table. The table
-     * shows n2 where a step may have n1.
+     * Translates a command to PowerShell by the longest matching row of the page's table. The
+     * table's examples use the folder of n2, which is replaced if the step uses that of n1.
      */
     private static String forPowerShell(Step step) throws IOException {
         String node = step.command().contains("data/n1") ? "data/n1" : "data/n2";

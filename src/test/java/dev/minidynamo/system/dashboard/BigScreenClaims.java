@@ -278,7 +278,10 @@ final class BigScreenClaims {
         }
     }
 
-    /** Whether a write is later than the answer, and one of these nodes has had it. */
+    /**
+     * Whether a read that returned {@code found} has missed {@code write}: the write is later than
+     * these values, and a node that matches {@code holder} has had it.
+     */
     private boolean wasMissed(String write, List<String> found, Predicate<String> holder) {
         List<String> named = all("v\\d+", write);
         String value = named.isEmpty() ? "deleted" : named.getFirst();
@@ -293,8 +296,8 @@ final class BigScreenClaims {
         String query =
                 JsonMapping.MAPPER.writeValueAsString(new LocalCopiesReport.Query(List.of(wanted)));
         for (String node : running.get()) {
-            // A node that has just been resumed refuses while it works off the dashboard's
-            // requests.
+            // The request is repeated, because a node that has just been resumed refuses requests
+            // while it works through those that the dashboard has sent meanwhile.
             String json =
                     await().pollDelay(Duration.ZERO)
                             .atMost(Duration.ofSeconds(45))

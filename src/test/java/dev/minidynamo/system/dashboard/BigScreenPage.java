@@ -18,8 +18,9 @@ import java.util.List;
 record BigScreenPage(Page page) {
 
     /**
-     * Returns what is wrong with the visible texts: they reach out of the window or out of a box
-     * that hides the rest, or their letters are smaller than the argument.
+     * A script that returns the defects of the visible texts. A text has a defect if it is cut off
+     * by the window or by a box around it. It also has one if its font is smaller than the script's
+     * argument.
      */
     private static final String DEFECTS =
             """
@@ -47,7 +48,10 @@ record BigScreenPage(Page page) {
             }\
             """;
 
-    /** The smallest letters that the last row can read on a projector with 1024×768 pixels. */
+    /**
+     * The smallest font size that the last row of an audience can read on a projector with 1024×768
+     * pixels.
+     */
     private static final int MIN_PIXELS = 20;
 
     static BigScreenPage open(Chromium chromium, RealCluster cluster, int width, int height) {

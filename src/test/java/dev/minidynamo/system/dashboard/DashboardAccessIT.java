@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The dashboard without a mouse, a script, colours, motion or room. */
+/**
+ * Tests the dashboard's accessibility: without a mouse, JavaScript, colours or animations, and in a
+ * small window.
+ */
 class DashboardAccessIT extends DashboardFixture {
 
     private static final int NARROW = 360;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What the page says of a cluster with faults, and that it stays where it is while it says so. */
+/**
+ * Tests what the page says about a cluster with faults, and that its layout does not move
+ * meanwhile.
+ */
 class DashboardFaultDisplayIT extends DashboardFixture {
 
     private static final List<String> BUTTONS = List.of("Kill n1", "Remove n2", "Kill n3");

@@ -21,7 +21,10 @@ class DashboardFirstStepsIT extends DashboardFixture {
 
     private static final int MAX_CONTROLS = 20;
 
-    /** The names of all controls that can be seen without scrolling, but not links. */
+    /**
+     * A script that returns the names of all controls that can be seen without scrolling. Links do
+     * not count as controls.
+     */
     private static final String CONTROLS =
             """
             () => [...document.querySelectorAll('button, input, select, textarea, summary')]
@@ -33,7 +36,11 @@ class DashboardFirstStepsIT extends DashboardFixture {
               .map(each => each.ariaLabel ?? (each.textContent.trim() || each.name))\
             """;
 
-    /** Ten thousand marks and as many messages, as after a night in which a computer slept. */
+    /**
+     * A script that gives the page ten thousand updates with ten thousand chart marks, as may
+     * happen after a computer has slept for a night. It returns the milliseconds that the page
+     * needs for them.
+     */
     private static final String MANY_EVENTS =
             """
             async () => {
@@ -51,9 +58,9 @@ class DashboardFirstStepsIT extends DashboardFixture {
             """;
 
     /**
-     * Draws the charts with the marks of the README's steps, three seconds apart. They follow an
-     * outage of n3 whose label would be too far from its mark. Returns the labels that lie on the
-     * canvas, above the plot, and clear of every other text.
+     * Draws the charts with the marks of the README's steps, three seconds apart. Before them comes
+     * an outage of n3, which gets no label because the label would be too far from its mark.
+     * Returns the labels that lie on the canvas, above the plot, and clear of every other text.
      */
     private static final String LEGIBLE_MARKS =
             """

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.net.http.HttpResponse;
 
-/** Three nodes with their dashboard and a browser, whole again before each test. */
+/**
+ * Provides three nodes with their dashboard, and a browser. The cluster is healed before each test.
+ */
 abstract class DashboardFixture {
 
     @RegisterExtension static final SharedCluster SHARED = new SharedCluster();

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An open page whose program ends, and one that comes back with another ring. No node is there. */
+/**
+ * Tests an open page whose dashboard ends, and then starts again with another ring. No nodes run in
+ * this test.
+ */
 class DashboardGoneIT {
 
     private final RealFolder folder = RealFolder.create();

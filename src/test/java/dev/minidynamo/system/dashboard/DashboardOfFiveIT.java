@@ -26,7 +26,10 @@ import java.util.stream.IntStream;
 /** A cluster with more nodes than replicas, where other nodes stand in. */
 class DashboardOfFiveIT {
 
-    /** Nodes are started three times in a scenario, and a busy machine takes long for each. */
+    /**
+     * The timeout for a scenario. It starts nodes three times, and each start takes long on a busy
+     * machine.
+     */
     private static final LocatorAssertions.HasAttributeOptions LONG =
             new LocatorAssertions.HasAttributeOptions().setTimeout(150_000);
 

@@ -11,7 +11,10 @@ import dev.minidynamo.system.support.Chromium;
 /** The dashboard as a person uses it, in one page of a browser. */
 record DashboardPage(Page page) {
 
-    /** Opens it with all controls, and waits until it is live. */
+    /**
+     * Opens the dashboard, waits until its event stream is connected, and switches "All controls"
+     * on.
+     */
     static DashboardPage live(Chromium chromium, String url, Browser.NewContextOptions options) {
         Page page = chromium.open(url + "/", options);
         seen(page.locator("#stream")).hasAttribute("data-state", "live");

@@ -64,7 +64,7 @@ class DashboardRandomFaultsIT {
     private DashboardPage page;
     private final List<String> history = new ArrayList<>();
 
-    /** "down" or "paused", by node. */
+    /** Maps each node that is not running to its state: "down" or "paused". */
     private final Map<String, String> away = new HashMap<>();
 
     private boolean split;
@@ -165,7 +165,10 @@ class DashboardRandomFaultsIT {
         assertThat(answer.statusCode()).as("%s: %s", history, answer.body()).isEqualTo(200);
     }
 
-    /** The write may be refused. */
+    /**
+     * Writes or sometimes deletes a key, and records the status. The node is allowed to refuse the
+     * request.
+     */
     private void write(String node, String key, String value) {
         String url = cluster.url(node) + "/kv/" + key;
         boolean deletes = random.nextInt(5) == 0 && !key.startsWith("cart/");

@@ -27,8 +27,9 @@ class DashboardReplaysIT extends DashboardFixture {
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
 
     /**
-     * Limits a key to twelve requests in all. Up to that number, a replay shows each hint as a step
-     * of its own; for a busier key, it combines steps. Also, a node under load stops recording most
+     * The maximum number of writes while n2 is being killed. With the test's other writes, a key
+     * then gets at most twelve requests. Up to that number, a replay shows each hint as a step of
+     * its own; for a busier key, it combines steps. Also, a node under load stops recording most
      * keys.
      */
     private static final int MAX_WRITES_DURING_KILL = 10;
@@ -201,7 +202,8 @@ class DashboardReplaysIT extends DashboardFixture {
                             .firstValue("Dynamo-Context")
                             .orElseThrow();
             cluster.send("PUT", url, "item " + i, "Dynamo-Context", context);
-            LockSupport.parkNanos(40_000_000); // a busy node would note only some keys
+            // The writes are paced, because a busy node records only some keys for replays.
+            LockSupport.parkNanos(40_000_000);
         }
         Page page = live().page();
         page.navigate(cluster.dashboardUrl() + "/replay?key=cart/many");

@@ -12,12 +12,12 @@ import dev.minidynamo.system.support.OwnCluster;
 
 import org.junit.jupiter.api.Test;
 
-/** The ring grows and shrinks under the eyes of somebody who has the page open. */
+/** Tests what an open page shows while the ring grows and shrinks. */
 class DashboardRingIT extends DashboardFixture {
 
     private static final int KEYS = 100;
 
-    /** A process starts meanwhile, and a busy machine takes long for that. */
+    /** The timeout for a join, which starts a node and therefore takes long on a busy machine. */
     private static final LocatorAssertions.ContainsTextOptions LONG =
             new LocatorAssertions.ContainsTextOptions().setTimeout(120_000);
 
@@ -27,7 +27,8 @@ class DashboardRingIT extends DashboardFixture {
         post("/control/samples");
         DashboardPage page = live();
 
-        // The page of an earlier dashboard with other nodes reloads when it connects.
+        // Makes the page look as if an earlier dashboard with other nodes had served it. Such a
+        // page must reload when it connects.
         DashboardPage.hide(page.page(), true);
         page.page()
                 .evaluate("Object.assign(document.body.dataset, {started: 'earlier', page: '0'})");

@@ -70,7 +70,10 @@ class DashboardScenariosIT extends DashboardFixture {
         runByCommand("grow-and-shrink");
     }
 
-    /** After another scenario, the nodes may be too busy to take notes about every key. */
+    /**
+     * Needs its own cluster, because after another scenario the nodes may be too busy to record
+     * every key for the replay.
+     */
     @OwnCluster
     @ParameterizedTest
     @CsvSource({

@@ -26,7 +26,7 @@ class DashboardUseIT extends DashboardFixture {
 
     private static final String ODD = "<img src=x onerror=alert(1)>\"'&amp; \u00e9 \ud83e\udd84";
 
-    /** What a browser opens to one host over HTTP/1.1. */
+    /** The most connections that a browser opens to one host over HTTP/1.1. */
     private static final int CONNECTIONS_OF_A_BROWSER = 6;
 
     private static final int MAX_VALUE_BYTES = 1 << 20;

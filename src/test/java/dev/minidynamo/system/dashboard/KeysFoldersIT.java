@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  */
 class KeysFoldersIT extends DashboardFixture {
 
-    /** The table is larger than one part of an upload. */
+    /**
+     * The number of rows of the imported table. With this many, the file is uploaded in more than
+     * one part.
+     */
     private static final int ROWS = 3_000;
 
     private Page page;

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /** The page Keys follows the cluster without a reload. */
 class KeysLiveIT extends DashboardFixture {
 
-    /** For work on 100,000 keys, on a busy machine. */
+    /** The timeout for work on 100,000 keys. It allows for a busy machine. */
     private static final double LONG_MILLIS = 300_000;
 
     /** Returns the length of a cell's bar in percent, and the cell's text. */

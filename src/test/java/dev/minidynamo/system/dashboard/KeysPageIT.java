@@ -53,7 +53,10 @@ import java.util.stream.IntStream;
  */
 class KeysPageIT {
 
-    /** A value, with one character for each byte; {@code expires} is null if it does not. */
+    /**
+     * A value, with one character for each byte; {@code expires} is null if the value does not
+     * expire.
+     */
     private record Value(String bytes, String type, String expires) {
 
         Value with(String text) {
@@ -70,7 +73,7 @@ class KeysPageIT {
     private static final String ODD = "odd/<img src=x onerror=alert(1)>\"'&+%#?{é}🦄";
     private static final NodeClient HTTP = NodeClient.ofCommand(null, Duration.ofSeconds(10));
 
-    /** By percent-encoded key. */
+    /** The value that each key must have at the end. The keys are percent-encoded. */
     private static final Map<String, Value> expected = new TreeMap<>();
 
     private static RealCluster cluster;
@@ -636,7 +639,7 @@ class KeysPageIT {
         expected.put(EncodedKey.encode(key), new Value(bytesOf(text), type, null));
     }
 
-    /** Expects another text with the same type and expiry. */
+    /** Records that a key must now have this text, and still its previous type and expiry. */
     private static void change(String key, String text) {
         expected.compute(EncodedKey.encode(key), (_, old) -> old.with(text));
     }

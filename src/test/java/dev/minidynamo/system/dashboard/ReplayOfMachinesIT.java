@@ -26,7 +26,10 @@ import java.util.stream.IntStream;
  */
 class ReplayOfMachinesIT {
 
-    /** The correction of a node's clock can be wrong by the time that a message takes. */
+    /**
+     * The margin for errors in the times of a replay. The dashboard corrects each node's clock, but
+     * the correction can be wrong by the time that a message takes.
+     */
     private static final long CLOCK_ERROR_MILLIS = 1_000;
 
     private static RealCluster cluster;

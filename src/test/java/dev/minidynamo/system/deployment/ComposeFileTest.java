@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What {@code docker compose up} needs of its file, without an engine. */
+/**
+ * Checks that the Compose file has what {@code docker compose up} needs, without running Docker.
+ */
 class ComposeFileTest {
 
     private static JsonNode services() throws IOException {

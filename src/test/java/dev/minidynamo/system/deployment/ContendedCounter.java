@@ -23,7 +23,7 @@ final class ContendedCounter {
     private final RealCluster cluster;
     private final AtomicInteger clients = new AtomicInteger();
 
-    /** What the clients have been told. */
+    /** For each number that a client has got from the counter, the id of its increment. */
     private final Map<Integer, String> idsByNumber = new ConcurrentSkipListMap<>();
 
     ContendedCounter(RealCluster cluster) {

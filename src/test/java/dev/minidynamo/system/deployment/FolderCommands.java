@@ -29,7 +29,10 @@ final class FolderCommands {
         }
     }
 
-    /** Reads the second number of the file {@code kv/horizon}. */
+    /**
+     * Returns the time of the latest removal of tombstones that a node knows of. It is the second
+     * number in the node's file {@code kv/horizon}.
+     */
     static long removalKnownTo(RealCluster cluster, String node) {
         try {
             return ByteBuffer.wrap(

@@ -91,7 +91,10 @@ class InUseIT {
         start(cluster);
     }
 
-    /** From another folder, the processes cannot be found, so the advice has no command. */
+    /**
+     * A command that is run with another data folder cannot find the processes of the running
+     * cluster. So its advice names no command that would stop them.
+     */
     @Test
     @EnabledOnOs(OS.LINUX)
     void aClusterInAnotherFolderIsStoppedWhereItWasStarted() throws IOException {
@@ -221,7 +224,8 @@ class InUseIT {
             start(agent);
 
             assertThat(refusal(1, agent)).contains("n1 is already running");
-            // Without a running node in the folder, nothing shows that the port is the agent's.
+            // No node runs in this other data folder, so the command cannot tell that the port is
+            // used by the agent.
             assertThat(refusal(1, "agent", "--node=n1", config, data("elsewhere")))
                     .containsSubsequence("If that is Mini Dynamo, stop it", "Otherwise", "write");
         }

@@ -38,7 +38,10 @@ final class KubernetesFiles {
                 .map(object -> JsonMapper.shared().valueToTree(object));
     }
 
-    /** The pods that an object of this kind makes. */
+    /**
+     * Returns the specification of the pods that the object of this kind, such as "StatefulSet",
+     * creates.
+     */
     static JsonNode pod(String kind) {
         return objects().stream()
                 .filter(object -> object.path("kind").asString().equals(kind))

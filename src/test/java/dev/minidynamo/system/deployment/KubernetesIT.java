@@ -24,15 +24,19 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * The life of a cluster on Kubernetes, whose part this test plays. Processes get what {@code
- * deploy/kubernetes} says, but all on one machine, so that a node has a port instead of an address.
+ * Tests the life cycle of a cluster on Kubernetes, with the test itself in the role of Kubernetes.
+ * The processes are configured as {@code deploy/kubernetes} specifies. They all run on one machine,
+ * so each node has its own port instead of its own address.
  */
 class KubernetesIT {
 
     private static final int KEYS = 60;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Less than the 30 seconds for which Java usually remembers the address of a host. */
+    /**
+     * The time within which the nodes must find a pod at its new address. It is less than the 30
+     * seconds for which Java usually caches the address of a host.
+     */
     private static final Duration SOON = Duration.ofSeconds(15);
 
     private final RealFolder folder = RealFolder.create();
@@ -101,7 +105,7 @@ class KubernetesIT {
         }
     }
 
-    /** Adds nodes all at once, or ends the last ones. */
+    /** Changes the number of pods: starts the missing ones all at once, or stops the last ones. */
     private void scale(int replicas) throws InterruptedException {
         while (nodes.size() > replicas) {
             assertThat(nodes.removeLast().stop()).as("it ends in time").isTrue();
@@ -165,7 +169,7 @@ class KubernetesIT {
         }
     }
 
-    /** What {@code kubectl exec dynamo-0} runs. */
+    /** Runs a command as {@code kubectl exec dynamo-0} would, and returns its exit status. */
     private int execute(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add("--url=127.0.0.1:" + ports.getFirst());

@@ -32,7 +32,8 @@ class OtherPortsIT {
                             .statusCode()
                     < 400;
         } catch (UncheckedIOException timeout) {
-            // The answer comes when the node has joined, which a busy machine delays.
+            // A timeout counts as accepted. The response comes only when the node has joined, which
+            // takes long on a busy machine.
             return true;
         }
     }

@@ -125,7 +125,8 @@ class RestoreIT {
                 old.kill();
             }
 
-            // The joined node is lost too. The manual's file lists it from now on.
+            // n3, which has joined later, is lost too. As the manual advises, nodes.json lists it
+            // from now on.
             cluster.kill("n3");
             ManualCommands.type(folder, "rm -r data/n3");
             cluster.moveToAnotherPort("n3");

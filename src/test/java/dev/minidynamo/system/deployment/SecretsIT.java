@@ -13,7 +13,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** What a real dashboard and its agent tell of their secrets: nothing, to whomever they answer. */
+/**
+ * Tests that a real dashboard and its agent reveal their secrets neither on a page nor in a log.
+ */
 class SecretsIT {
 
     /** Contains what looks like variables, which must be treated as plain text. */
@@ -111,7 +113,8 @@ class SecretsIT {
 
             assertThat(cluster.log("agent").lines())
                     .anyMatch(line -> line.contains("Authorization: ******"));
-            // Jetty would print the beginning and the end of a buffer.
+            // Jetty would log only the beginning and the end of a buffer, so the test looks for the
+            // beginning and the end of each secret.
             for (String part : List.of("Xq7sec", "etZk41", "Wv9tok", "enYj82", password)) {
                 assertThat(cluster.log("agent").lines()).noneMatch(line -> line.contains(part));
             }

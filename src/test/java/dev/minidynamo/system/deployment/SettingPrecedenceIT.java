@@ -130,7 +130,10 @@ class SettingPrecedenceIT {
                 .doesNotContain("spring.mvc.dispatch-options-request");
     }
 
-    /** Returns a property's values in all sources. Capitals stand for the port and for paths. */
+    /**
+     * Returns a property's values in all sources. The port and the paths in them are replaced by
+     * PORT, CONFIG and IMAGE.
+     */
     private static String values(String url, String property) {
         HttpResponse<String> response =
                 cluster.send("GET", url + "/actuator/env/" + property, null);

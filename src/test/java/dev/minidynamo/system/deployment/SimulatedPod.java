@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A pod whose part a process of this machine plays: with the variables, arguments, probes and
- * signals that Kubernetes would give it.
+ * A process on this machine that simulates a pod. It gets the variables, arguments, probes and
+ * signals that Kubernetes would give the pod.
  */
 final class SimulatedPod {
 

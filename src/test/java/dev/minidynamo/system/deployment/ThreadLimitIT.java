@@ -20,11 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts a cluster as a user who may have too few threads. */
+/** Starts a cluster as a user whose limit of threads is too low. */
 @EnabledOnOs(OS.LINUX)
 class ThreadLimitIT {
 
-    /** Enough for Java to start, but not for a dashboard and a node. */
+    /** The user's limit. It is enough for Java to start, but not for a dashboard and a node. */
     private static final int MAX_THREADS = 40;
 
     private static final int UNUSED_USER = 54_322;

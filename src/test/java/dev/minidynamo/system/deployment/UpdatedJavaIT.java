@@ -64,7 +64,7 @@ class UpdatedJavaIT {
                         .formatted(ports.getFirst(), ports.getLast()));
         List<String> command = new ArrayList<>(List.of(java.resolve("bin/java").toString()));
         command.addAll(ClusterPlan.JVM_FLAGS);
-        // The packed jar, because unpacking it reads the environment before the program runs.
+        // Runs the packed jar, because its unpacking reads the environment before the program runs.
         command.addAll(List.of("-jar", RealProcess.jar().toString()));
         command.addAll(List.of("agent", "--node=n1", "--start-cache=false"));
         ProcessBuilder builder = RealProcess.builder(command).directory(folder.toFile());

@@ -251,8 +251,8 @@ class UpgradeIT {
     }
 
     /**
-     * Only n1 is upgraded. The two old nodes first get its horizon in messages, and then n2 also
-     * reads it from its own folder.
+     * Only n1 is upgraded. The two old nodes first get the horizon of n1 in messages. Then the test
+     * copies this horizon into the folder of n2, so that an old node also reads it from its disk.
      */
     @Test
     @Tag("thorough")
@@ -282,8 +282,8 @@ class UpgradeIT {
             assertThat(removalKnownTo(cluster, "n2")).isEqualTo(Horizon.LOST.removed());
             assertThat(cluster.folder().resolve("data/n2/set-aside")).isNotEmptyDirectory();
 
-            // A removal of tombstones needs the consent of all nodes, which a node without a
-            // horizon does not get.
+            // A removal of tombstones needs the consent of all nodes. A node without a horizon does
+            // not get this consent.
             cluster.await(
                     "all have agreed on a horizon",
                     Duration.ofMinutes(3),
@@ -315,8 +315,8 @@ class UpgradeIT {
     }
 
     /**
-     * The archives have the folders that {@link #theFoldersOfEachReleaseAreExported} leaves in
-     * {@code target/released}.
+     * Starts nodes on the saved folders of older releases. These archives were made from the
+     * folders that {@link #theFoldersOfEachReleaseAreExported} leaves in {@code target/released}.
      */
     @ParameterizedTest
     @EnumSource(
@@ -343,7 +343,8 @@ class UpgradeIT {
                                 release == ReleasedJar.BEFORE_SIBLINGS
                                         ? List.of("bread")
                                         : List.of("milk", "bread"));
-                // A node that has dropped its log could get the same keys from the others.
+                // Checks that the node has really read its log. If it had dropped the log, it could
+                // have got the same keys from the other nodes.
                 assertThat(
                                 cluster.json(node, "/debug/persist")
                                         .at("/start/recovery/records")

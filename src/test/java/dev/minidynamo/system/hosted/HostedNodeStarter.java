@@ -27,7 +27,8 @@ final class HostedNodeStarter implements NodeStarter {
 
     @Override
     public RunningNode start(NodeLaunchSpec launchSpec, Consumer<String> output) {
-        // With this flag, a node would end at the end of the JVM's standard input.
+        // The flag --supervised is removed, because it would make the node end when the JVM's
+        // standard input ends.
         List<String> arguments =
                 launchSpec.arguments().stream()
                         .filter(word -> !word.equals("--supervised"))
@@ -51,7 +52,10 @@ final class HostedNodeStarter implements NodeStarter {
         nodes.values().forEach(HostedRun::kill);
     }
 
-    /** Passes lines on in a thread of the dashboard, so that it prints them to its own output. */
+    /**
+     * Passes a node's output to the dashboard line by line. It does so in a thread that the
+     * dashboard has started, so that the lines are printed to the dashboard's output.
+     */
     private static final class Lines extends OutputStream {
 
         private final Consumer<String> output;

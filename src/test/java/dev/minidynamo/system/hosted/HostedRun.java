@@ -38,7 +38,10 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
     private static final int KILLED = 128 + 9;
     private static final int TERMINATED = 128 + 15;
 
-    /** A server ends only after its start, and the first start in a JVM is slow. */
+    /**
+     * How long to wait for a run to end. It is long, because a server can end only after it has
+     * finished starting, and the first start in a JVM is slow.
+     */
     private static final Duration END_TIMEOUT = Duration.ofMinutes(1);
 
     private record Ending(int status, boolean orderly) {}
@@ -49,7 +52,7 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
     private final CompletableFuture<Ending> ending = new CompletableFuture<>();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-    /** A paused event loop waits for this. */
+    /** The future for which a paused event loop waits. Completing it resumes the loop. */
     private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
 
     /** The Spring context of a server; null for a command, and after the server has ended. */
@@ -192,7 +195,7 @@ public final class HostedRun implements RunningProgram, RunningNode, ServerProce
         }
     }
 
-    /** Returns when the loop waits for {@link #resumed}. */
+    /** Pauses the event loop, and returns once the loop is waiting for {@link #resumed}. */
     private synchronized void block(EventLoop loop) {
         if (resumed.isDone()) {
             CompletableFuture<Void> blocked = new CompletableFuture<>();

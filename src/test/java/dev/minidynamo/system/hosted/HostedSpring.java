@@ -14,11 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps a Spring application away from what belongs to the whole JVM. */
+/**
+ * Isolates a Spring application from the state that the whole JVM shares, such as system properties
+ * and the configuration of logging.
+ */
 final class HostedSpring implements SpringApplicationHook {
 
-    // Each start and stop of an application would reset Logback, and lose lines of the others.
-    // So an application without beans configures it once, and never stops.
+    // Each start and stop of an application would reset Logback, which would lose log lines of the
+    // other applications. So one application without beans configures Logback once, and never
+    // stops.
     static {
         SpringApplication logging = new SpringApplication(Object.class);
         logging.setWebApplicationType(WebApplicationType.NONE);
@@ -57,7 +61,10 @@ final class HostedSpring implements SpringApplicationHook {
         return new SpringApplicationRunListener() {};
     }
 
-    /** Has the given variables, and none of the properties of the tests. */
+    /**
+     * A Spring environment with only the given variables, and without the system properties of the
+     * tests' JVM.
+     */
     private static final class OwnEnvironment extends StandardServletEnvironment {
 
         private final Map<String, Object> variables;

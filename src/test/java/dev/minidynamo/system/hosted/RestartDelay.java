@@ -22,7 +22,7 @@ final class RestartDelay implements SmartInitializingSingleton, DisposableBean {
 
     private static final Duration MIN_ABSENCE = Duration.ofSeconds(3);
 
-    /** By data folder. */
+    /** The time at which each node last ended, by its data folder. */
     private static final Map<String, Instant> ENDS = new ConcurrentHashMap<>();
 
     private final Settings settings;

@@ -109,7 +109,10 @@ class CourseIT {
         assertThat(result.status).isEqualTo(status);
     }
 
-    /** It runs the grader without Grade.java, which saves the compilation of that file. */
+    /**
+     * The test runs the grader directly instead of through Grade.java, to save the time for
+     * compiling that file.
+     */
     @Test
     void aCompactSourceFileWithAnInstanceMainMethodIsGraded() throws IOException {
         Files.copy(Path.of("course/Dynamo.java"), folder.resolve("Dynamo.java"));

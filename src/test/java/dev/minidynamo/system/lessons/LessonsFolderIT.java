@@ -249,7 +249,10 @@ class LessonsFolderIT {
         }
     }
 
-    /** The function loses values that both carts hold, so two versions have the same history. */
+    /**
+     * The merge function in this test loses values that both carts hold, so two versions have the
+     * same history.
+     */
     @Test
     void theMomentOfAWrongMergeShowsWhatClientsSaw() {
         try (Chromium chromium = new Chromium().withMotion()) {

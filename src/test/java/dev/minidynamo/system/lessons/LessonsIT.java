@@ -374,7 +374,7 @@ class LessonsIT {
         assertThat(violations(page)).isEmpty();
     }
 
-    /** A node, the link between two and the ring, all by keyboard. */
+    /** Carries out each action on a node, on the link between two nodes, and on the ring. */
     @ParameterizedTest
     @CsvSource({
         "n2, put delete get kill start pause resume leave ahead behind correct wipe",

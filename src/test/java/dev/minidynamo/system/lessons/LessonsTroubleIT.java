@@ -24,7 +24,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** The folder of lessons where a browser or a server cannot do what they need. */
+/**
+ * Tests the folder of lessons with a browser or a server that lacks something which the lessons
+ * need.
+ */
 class LessonsTroubleIT {
 
     private static final Path FOLDER = Path.of("target/lessons").toAbsolutePath();

@@ -28,8 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * The Chromium of this machine, without a window, whose pages tell what they asked of other hosts
- * and which mistakes their scripts made.
+ * The Chromium of this machine, run without a window. It records the requests that pages send to
+ * other hosts, and the errors of their scripts.
  */
 public final class Chromium implements AutoCloseable {
 
@@ -54,7 +54,10 @@ public final class Chromium implements AutoCloseable {
             }
             """;
 
-    /** Otherwise, axe could see colours that are between the two themes. */
+    /**
+     * A script that cancels all CSS transitions. During a transition, axe could see colours that
+     * are between the two themes.
+     */
     private static final String END_TRANSITIONS =
             """
             () => {
@@ -63,7 +66,7 @@ public final class Chromium implements AutoCloseable {
             }
             """;
 
-    /** Serves all tests of this JVM. Playwright ends it when the JVM has ended. */
+    /** The browser that all tests of this JVM share. Playwright ends it when the JVM has ended. */
     private static Browser browser;
 
     private final List<BrowserContext> contexts = new ArrayList<>();
@@ -71,7 +74,10 @@ public final class Chromium implements AutoCloseable {
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
     private final List<String> brokenStreams = new CopyOnWriteArrayList<>();
 
-    /** Without a graphics card, one moving dot costs much processor time. */
+    /**
+     * Animations are off by default, because without a graphics card even one moving dot costs much
+     * processor time.
+     */
     private ReducedMotion motion = ReducedMotion.REDUCE;
 
     public Chromium() {
@@ -79,7 +85,8 @@ public final class Chromium implements AutoCloseable {
     }
 
     /**
-     * Starts the browser for the first page. Without one, only tests that open a page are skipped.
+     * Returns the browser, and starts it when the first page is opened. So if no browser is
+     * installed, only the tests that open a page are skipped.
      */
     private static synchronized Browser browser() {
         if (browser == null || !browser.isConnected()) {

@@ -8,7 +8,10 @@ import com.microsoft.playwright.Route;
 
 import org.junit.jupiter.api.Test;
 
-/** The other tests expect no violations, so they would not notice a check that finds none. */
+/**
+ * Tests that the accessibility check finds violations. All other tests expect no violations, so
+ * they would pass even if the check were broken.
+ */
 class ChromiumIT {
 
     private static final String PAGE =

@@ -32,7 +32,6 @@ final class ClusterLauncher {
         this.folder = folder;
     }
 
-    /** The data directory of a node. */
     Path data(String id) {
         return folder.resolve("data").resolve(id);
     }
@@ -51,7 +50,6 @@ final class ClusterLauncher {
         upgraded.add(id);
     }
 
-    /** Starts a node. */
     RunningProgram startNode(String id, int port, List<String> flags) {
         List<String> arguments = new ArrayList<>();
         arguments.add("--id=" + id);
@@ -74,7 +72,10 @@ final class ClusterLauncher {
         return start("agent", plan.jar, arguments);
     }
 
-    /** Hosts a server if the plan says so, unless it needs its own jar, Java options or clock. */
+    /**
+     * Starts a server. It runs inside this JVM if the plan says so, unless it needs its own jar,
+     * Java options or clock. Otherwise it runs as a process.
+     */
     private RunningProgram start(String name, @Nullable Path jar, List<String> arguments) {
         boolean needsProcess =
                 jar != null

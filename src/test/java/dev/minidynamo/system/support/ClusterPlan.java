@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** What a {@link RealCluster} shall be, before it is started. */
+/** The configuration of a {@link RealCluster} that has not been started yet. */
 public final class ClusterPlan {
 
     private static final int DASHBOARD_PORT = 8080;
@@ -54,7 +54,10 @@ public final class ClusterPlan {
         this.w = n / 2 + 1;
     }
 
-    /** N, R and W; otherwise N=3 (or all nodes, if fewer) and majorities. */
+    /**
+     * Sets N, R and W. By default, N is 3, or the number of nodes if there are fewer, and R and W
+     * are majorities of N.
+     */
     public ClusterPlan quorum(int newN, int newR, int newW) {
         n = newN;
         r = newR;
@@ -62,7 +65,7 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Without keys that keep siblings, which the first release does not know. */
+    /** Configures no keys that keep siblings, because the first release does not support them. */
     public ClusterPlan withoutSiblings() {
         siblings = false;
         return this;
@@ -95,7 +98,7 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Does something with the data directory of each node before the node is started. */
+    /** Sets a function that prepares the data directory of each node before the node is started. */
     public ClusterPlan data(BiConsumer<String, Path> filler) {
         data = filler;
         return this;

@@ -78,7 +78,10 @@ public final class HostedProgram {
 
         private static final ClassLoader TESTS = HostedProgram.class.getClassLoader();
 
-        /** The classes through which the tests and the package {@code hosted} meet. */
+        /**
+         * The classes that the tests and the package {@code hosted} share. They come from the class
+         * loader of the tests.
+         */
         private static final Set<String> SHARED =
                 Set.of(RunningProgram.class.getName(), ThreadOutput.class.getName());
 

@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Several clients at a time. */
 public final class ParallelClients {
 
     private ParallelClients() {}

@@ -43,7 +43,10 @@ public final class RealCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MIN_PAUSE_MILLIS = 50;
 
-    /** A long wait asks less often, because each question takes processor time from the nodes. */
+    /**
+     * The longest pause between two checks of a condition. The pause grows during a long wait,
+     * because each check takes processor time from the nodes.
+     */
     private static final long MAX_PAUSE_MILLIS = 250;
 
     private final ClusterPlan plan;
@@ -215,7 +218,10 @@ public final class RealCluster implements AutoCloseable {
         awaitAcquainted(id);
     }
 
-    /** Whether a node exists, paused or not. The dashboard's opinion does not count. */
+    /**
+     * Whether a node is running or paused. This checks the process itself, not what the dashboard
+     * shows.
+     */
     public boolean alive(String id) {
         return agent == null
                 ? processes.containsKey(id) && process(id).isAlive()
@@ -257,7 +263,10 @@ public final class RealCluster implements AutoCloseable {
         launcher.forgetJoin(id);
     }
 
-    /** Waits until a node sees all others as up, and they see it as up. It is ready before that. */
+    /**
+     * Waits until a node sees all others as up, and they see it as up. A node reports that it is
+     * ready earlier than this.
+     */
     public void awaitAcquainted(String id) {
         await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());
         for (String other : ids()) {
@@ -355,7 +364,10 @@ public final class RealCluster implements AutoCloseable {
         return http.metric(name, nodes.stream().map(this::url).toList());
     }
 
-    /** A node that this test started. */
+    /**
+     * Returns the process of a node that the test has started itself, rather than through a
+     * dashboard.
+     */
     public RunningProgram process(String id) {
         RunningProgram process = processes.get(id);
         if (process == null) {

@@ -25,13 +25,16 @@ public final class RealFolder {
     private static final int PORTS_PER_FORK = 6_000;
 
     /**
-     * Two JVMs run the tests of the jar side by side. Each has its own ports, so that neither takes
-     * the port of a node that the other one has killed.
+     * The first port of this JVM's range. Two JVMs run the tests of the jar side by side. Each has
+     * its own range, so that neither takes the port of a node that the other one has killed.
      */
     private static final int FIRST_PORT =
             20_000 + Integer.parseInt(System.getProperty("fork", "0")) % 2 * PORTS_PER_FORK;
 
-    /** Leaves room for the nodes that a dashboard adds above the highest port of its cluster. */
+    /**
+     * The distance between two assigned ports. It leaves room for the nodes that a dashboard adds
+     * above the highest port of its cluster.
+     */
     private static final int PORT_STEP = 10;
 
     /**

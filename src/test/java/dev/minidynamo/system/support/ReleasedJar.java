@@ -14,11 +14,13 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * The jar of a released version, built once from the history of this repository. The oldest comes
- * first. A release is named after what it was the last to lack, or else by version and commit.
+ * The jar of a released version, built once from the history of this repository. The oldest release
+ * comes first. A name such as {@code BEFORE_BATCHES} means the last release without that feature.
+ * The other releases are named by version and commit. The comment on a release says how else it
+ * differs from later ones.
  */
 public enum ReleasedJar {
-    /** It also has only the ring of its {@code nodes.json}. */
+    /** Its ring cannot change: it always comes from {@code nodes.json}. */
     BEFORE_SIBLINGS("2a4f5c6", "target/quick", "-Pquick"),
     /** The first with siblings and with a ring that can change. */
     V1_0_0_AT_594DC67("594dc67"),
@@ -54,7 +56,10 @@ public enum ReleasedJar {
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
     private static final Path SAVED = Path.of("src/test/resources/golden/folders");
 
-    /** In Maven's local repository, so that the jars survive {@code clean} and serve all clones. */
+    /**
+     * The folder of the built jars. It is in Maven's local repository, so that the jars survive
+     * {@code clean} and all clones can use them.
+     */
     private static final Path CACHE =
             Path.of(System.getProperty("localRepository", "target"), "dev/minidynamo/released")
                     .toAbsolutePath();
@@ -97,7 +102,8 @@ public enum ReleasedJar {
         Path source = Files.createTempDirectory(FOLDER, "source-");
         must(HERE, "git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
         must(source, "git", "checkout", "--quiet", commit);
-        // In its own folder, because the pom names the sources of the launcher by a relative path.
+        // Maven runs in the release's own folder, because the pom names the sources of the launcher
+        // by a relative path.
         must(
                 source,
                 HERE.resolve("mvnw").toString(),

@@ -31,7 +31,8 @@ public final class WrongClock {
                 "NO_FAKE_STAT",
                 "1",
                 "FAKETIME_FORCE_MONOTONIC_FIX",
-                "0"); // or every wait of the process lasts longer
+                // FAKETIME_FORCE_MONOTONIC_FIX is switched off, because it would make every wait of the process last longer.
+                "0");
     }
 
     /**

@@ -151,7 +151,8 @@ class TextMappingTest {
 
     @Test
     void aCharsetWithTwoCodesForACharacterHasNoMappingForTheOtherOne() {
-        byte[] secondCode = {(byte) 0x87, (byte) 0x90}; // ≒ is also 0x81 0xe0
+        // This charset also encodes the character ≒ as 0x81 0xe0.
+        byte[] secondCode = {(byte) 0x87, (byte) 0x90};
 
         assertThat(ValueTextDecoder.decode(secondCode, "a/b; charset=windows-31j")).isEqualTo("≒");
         assertThat(TextMapping.show(secondCode, "a/b; charset=windows-31j")).isNull();

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** What the page Live says of a sample. */
+/** Tests the HTML of the page Live for given snapshots of a cluster. */
 class LiveHtmlTest extends AbstractDashboardTest {
 
     private static final long MINUTE = 60_000;
