@@ -132,7 +132,10 @@ public final class SimulationRecordingFactory {
         return chosen;
     }
 
-    /** Leaves out the faults that a seed's theme adds although the visitor has not chosen them. */
+    /**
+     * Removes the faults that the visitor has not chosen from a plan. The theme of a seed can add
+     * such faults.
+     */
     private static SimulationPlan withOnlyFaults(Set<FaultKind> faults, SimulationPlan plan) {
         List<PlanStep> steps =
                 plan.steps().stream()

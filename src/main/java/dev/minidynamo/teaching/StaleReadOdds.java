@@ -29,12 +29,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The number of stale reads, by the time between a write and the read. They are counted in a
+ * The number of stale reads for each of several delays between a write and a read. The reads are counted in a
  * simulated cluster, in which one client writes and another one reads, again and again.
  */
 public record StaleReadOdds(List<Moment> moments) {
 
-    /** Enough points to show the shape of the curve. */
+    /**
+     * The number of delays between write and read that are measured. They are enough to show the
+     * shape of the curve.
+     */
     private static final int MOMENTS = 16;
 
     /**
@@ -42,10 +45,16 @@ public record StaleReadOdds(List<Moment> moments) {
      */
     private static final int RUNS = 15;
 
-    /** Lets the nodes start and exchange their first heartbeats. */
+    /**
+     * The time before the first write, in which the nodes start and exchange their first
+     * heartbeats.
+     */
     private static final long WARM_UP_MILLIS = 1_000;
 
-    /** Generous, because the curve is about old answers, not about missing ones. */
+    /**
+     * The timeout of a request. It is long, because the experiment counts stale answers and no
+     * request should fail.
+     */
     private static final long TIMEOUT_MILLIS = 2_000;
 
     /**

@@ -42,7 +42,9 @@ final class CheckedCartRequest extends CheckedCourseRequest implements CartNode.
     private final String subject;
 
     /**
-     * @param value null for a read
+     * Creates a request that is based on the shopper's last read.
+     *
+     * @param value the value to write, or null for a read
      * @param subject the words before "asks n1 to" in the story
      */
     CheckedCartRequest(

@@ -11,7 +11,7 @@ final class CourseCheckFailedError extends AssertionError {
     /** A sentence about what the student's code was handling; empty if it was not running. */
     String situation = "";
 
-    /** The key that this is about, if that is known; else empty. */
+    /** The key that the failure is about; empty if it is unknown. */
     String key = "";
 
     /** Whether the cause lies in earlier messages, which the story does not show. */

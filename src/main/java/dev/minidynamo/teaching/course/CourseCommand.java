@@ -81,7 +81,10 @@ final class CourseCommand {
         }
     }
 
-    /** Since Java 25, a main method need not be static. */
+    /**
+     * Returns a new object on which a main method can be called, or null if the method is static.
+     * Since Java 25, a main method need not be static.
+     */
     private static @Nullable Object receiverOf(Method main) throws ReflectiveOperationException {
         if (Modifier.isStatic(main.getModifiers())) {
             return null;
@@ -138,7 +141,10 @@ final class CourseCommand {
         }
     }
 
-    /** A student's {@code System.exit(0)} must not look like a step that has passed. */
+    /**
+     * Reports a failure if the student's code is ending the program. Otherwise, a student's {@code
+     * System.exit(0)} would look like a step that has passed.
+     */
     private static void reportExit(StudentCodeInvoker code, PrintStream out) {
         code.exitOfStudent()
                 .ifPresent(broken -> {

@@ -17,19 +17,34 @@ import java.util.function.Consumer;
 /** Carries the messages of a student's nodes, over links that can be cut, slow or lossy. */
 final class CourseNetwork {
 
-    /** Less than half of the timeout, so that an answer never comes after {@code silent}. */
+    /**
+     * The longest delay of a message on an ordinary link. It is less than half of the timeout, so
+     * that an answer never arrives after the callback {@code silent} has run.
+     */
     private static final int MAX_DELAY_MILLIS = 45;
 
-    /** A tenth of a client's timeout, so that there is time to try fallbacks. */
+    /**
+     * How long a node waits for the answer of another node. It is a tenth of a client's timeout, so
+     * that there is time to try fallbacks.
+     */
     private static final int TIMEOUT_MILLIS = 100;
 
-    /** More than half of the timeout, so that another node is silent before this answer comes. */
+    /**
+     * The delay of a message on a slow link. It is more than half of the ordinary timeout, so that
+     * a request to a dead node times out before the answer on a slow link arrives.
+     */
     static final int SLOW_DELAY_MILLIS = 60;
 
-    /** More than a slow request and a slow answer together. */
+    /**
+     * The timeout on a slow link. It is longer than the delays of a request and its answer
+     * together.
+     */
     private static final int SLOW_TIMEOUT_MILLIS = 130;
 
-    /** Ends a run in which nodes answer each other for ever. */
+    /**
+     * The maximum number of messages in a run. It ends a run in which nodes answer each other for
+     * ever.
+     */
     private static final int MAX_MESSAGES = 20_000;
 
     /**
@@ -97,7 +112,7 @@ final class CourseNetwork {
                 : 1 + random.nextInt(random.nextInt(5) == 0 ? MAX_DELAY_MILLIS : 10);
     }
 
-    /** Cuts a link in both directions, and returns whether it has worked until now. */
+    /** Cuts a link in both directions, and returns whether that is a change. */
     boolean cut(CourseMachine one, CourseMachine other) {
         return one != other && cut.add(new Link(one, other));
     }
@@ -146,7 +161,7 @@ final class CourseNetwork {
         return cut.contains(new Link(one, other));
     }
 
-    /** Begins to count toward the limit of messages again. */
+    /** Resets the number of messages that count toward the limit. */
     void resetMessageCount() {
         messages = 0;
     }
@@ -156,7 +171,7 @@ final class CourseNetwork {
         messages -= more;
     }
 
-    /** Returns the length of all messages so far, as text. */
+    /** Returns the total number of characters in the texts of all messages so far. */
     long characters() {
         return characters;
     }
@@ -181,7 +196,8 @@ final class CourseNetwork {
             Consumer<@Nullable Object> answered,
             Runnable silent) {
         StackTraceElement[] line =
-                cluster.observer.equals(CourseRunObserver.NONE) // a stack is expensive
+                // Taking a stack trace is slow, so it is done only if the run is observed.
+                cluster.observer.equals(CourseRunObserver.NONE)
                         ? UNKNOWN_LINE
                         : Thread.currentThread().getStackTrace();
         boolean isSlow = isSlow(from, peer);

@@ -31,7 +31,10 @@ import java.util.stream.Stream;
  */
 final class CourseRandomRuns {
 
-    /** Enough for faults to overlap, and few enough to shorten a failed run quickly. */
+    /**
+     * The number of requests and faults in a run. They are enough for faults to overlap, and few
+     * enough that a failed run can be shortened quickly.
+     */
     private static final int ACTIONS_PER_RUN = 30;
 
     /**
@@ -97,7 +100,10 @@ final class CourseRandomRuns {
                 .mapToObj(seed -> new CourseRandomRuns(step, seed).run());
     }
 
-    /** A kind that is listed twice is twice as likely. */
+    /**
+     * Returns the kinds of requests in this step. A kind that is listed twice is drawn twice as
+     * often.
+     */
     private List<Kind> requests() {
         return switch (step) {
             case RING, QUORUM -> List.of(PUT, PUT, GET, GET, GET);

@@ -51,7 +51,10 @@ final class CourseRequestHistory {
         return writesOf(key).stream().anyMatch(write -> write.coordinator == machine);
     }
 
-    /** Returns whether each write of the key has succeeded, and had the time to leave its hints. */
+    /**
+     * Returns whether each write of the key has succeeded, and its coordinator has had time to
+     * store the hints.
+     */
     boolean allWritesAreComplete(String key) {
         return writesOf(key).stream().allMatch(CheckedCourseRequest::isComplete);
     }
@@ -65,7 +68,10 @@ final class CourseRequestHistory {
         return !others.isEmpty() && others.stream().allMatch(write -> isOlder(value, write));
     }
 
-    /** Returns the last of the chosen writes that should have replaced a value. */
+    /**
+     * Returns the last write that is newer than {@code value} and so should have replaced it.
+     * Considers only the writes that {@code chosen} accepts.
+     */
     Optional<CheckedCourseRequest> missedWrite(
             String key, @Nullable String value, Predicate<CheckedCourseRequest> chosen) {
         return writesOf(key).stream()

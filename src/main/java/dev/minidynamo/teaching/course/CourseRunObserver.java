@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.course;
 /** Receives the events of a run. */
 interface CourseRunObserver {
 
-    /** For the many runs that nobody will look at. */
+    /** An observer that ignores all events. It is used for the many runs that are not shown. */
     CourseRunObserver NONE = new CourseRunObserver() {};
 
     /** Returns whether the student's own output of this run is shown. */
@@ -20,7 +20,7 @@ interface CourseRunObserver {
 
     default void answered(CheckedCourseRequest request, boolean success, String text) {}
 
-    /** Returns what is to be run if the message arrives. */
+    /** Is called when a message is sent. Returns a task that is run if the message arrives. */
     default Runnable sent(CourseNetwork.Transfer transfer) {
         return () -> {};
     }

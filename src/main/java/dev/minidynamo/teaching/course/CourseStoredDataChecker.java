@@ -121,7 +121,8 @@ final class CourseStoredDataChecker {
                 }
             });
             lastHints.put(machine, new LinkedHashMap<>(machine.hints));
-            // In the next step an owner can lose its disk, so this check would be wrong there.
+            // In the next step of the course, an owner can lose its disk, so this check would be
+            // wrong there.
             if (cluster.step == CourseStep.HINTS) {
                 before.forEach((hint, copy) -> {
                     if (!copy.equals(machine.hints.get(hint))) {
@@ -242,7 +243,10 @@ final class CourseStoredDataChecker {
         }
     }
 
-    /** Checks that no hint is left, after all faults have ended and the nodes have had time. */
+    /**
+     * Checks that no hint is left. Is called after all faults have ended and the nodes have had
+     * time to deliver their hints.
+     */
     void checkNoHints() {
         for (CourseMachine machine : cluster.machines) {
             if (machine.hints.isEmpty()) {

@@ -126,7 +126,10 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         builder.markArrived(answer);
     }
 
-    /** Labels a message with the value in it, or else with its beginning. */
+    /**
+     * Records a message. Its label is the value that it contains or, if it contains none, the
+     * beginning of its text.
+     */
     @Override
     public Runnable sent(CourseNetwork.Transfer transfer) {
         StudentMessage content = transfer.content();
@@ -213,7 +216,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
             return RecordedNodeState.NOTHING;
         }
         String value = valueOf(copy);
-        // The hash keeps two values apart that a student has given the same time and writer.
+        // A student may give two different values the same time and writer. The hash of the value
+        // makes their versions differ.
         Version version = new Version(copy.time(), idOf(copy.writer()), value.hashCode());
         versions.learn(copy.value() == null ? new Cell.Tombstone(version) : live(version, value));
         return versions.numberOf(version);

@@ -24,7 +24,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
                     new RepairCostCheck(3, Origin.OWN_ORDER),
                     new RepairCostCheck(5, Origin.OVERWRITTEN));
 
-    /** So many that sending all keys costs far more than a walk down a tree. */
+    /**
+     * The number of keys in the cluster. With so many, sending all keys costs far more than walking
+     * down a Merkle tree.
+     */
     private static final int KEYS = 2_000;
 
     /**
@@ -33,7 +36,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
      */
     private static final int OVERWRITTEN_KEYS = 200;
 
-    /** Lets each node begin several comparisons. */
+    /**
+     * The time that the nodes get for the repair. In this time, each node begins several
+     * comparisons.
+     */
     private static final int SECONDS = 3;
 
     private static final String MISSING = "key7";
@@ -121,7 +127,10 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
         }
     }
 
-    /** Five nodes begin about twice as many comparisons as three. */
+    /**
+     * Returns the limit for the total length of all messages. It is twice as high for five nodes as
+     * for three, because they begin about twice as many comparisons.
+     */
     private int maxCharacters() {
         return nodes == CourseNode.N ? 40_000 : 80_000;
     }
@@ -152,7 +161,7 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
 
     /**
      * Overwrites and deletes some keys. If the nodes do not update their stored hashes correctly,
-     * these then differ from the hashes that the restarted node computes from its disk.
+     * the stored hashes differ from the hashes that the restarted node computes from its disk.
      */
     private static void overwrite(CourseCluster cluster) {
         cluster.advance(600); // past the first comparison

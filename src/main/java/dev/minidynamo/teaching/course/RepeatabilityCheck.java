@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Checks that the same write gives the same copy in two runs. With the real clock, versions would
- * pass most other checks, because all nodes run on one computer.
+ * Checks that the same write gives the same copy in two runs. A student's node that takes its
+ * versions from the real clock would pass most other checks, because all nodes run on one computer.
  */
 record RepeatabilityCheck() implements CourseCheck {
 

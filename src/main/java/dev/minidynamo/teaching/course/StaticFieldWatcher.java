@@ -92,7 +92,11 @@ final class StaticFieldWatcher {
         }
     }
 
-    /** Libraries come from other places than the node, and the grader has a package of its own. */
+    /**
+     * Whether a class belongs to the student's code. Classes of libraries are loaded from another
+     * location than the student's node, and the classes of the grader are recognised by their
+     * package.
+     */
     private boolean isStudents(Class<?> type) {
         return type.isNestmateOf(nodeClass)
                 || (!type.isArray()
@@ -127,7 +131,7 @@ final class StaticFieldWatcher {
         });
     }
 
-    /** Returns all plain values that a static field leads to. */
+    /** Returns all plain values that can be reached from a static field. */
     private List<@Nullable Object> contentOf(Field field) {
         List<@Nullable Object> content = new ArrayList<>();
         add(read(field, null), content, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -177,7 +181,8 @@ final class StaticFieldWatcher {
                     parts.add(constant.name());
                 }
             }
-            // Java hides its own fields, but a counter or a StringBuilder prints its state.
+            // The fields of the JDK's classes cannot be read, but the text of a counter or a
+            // StringBuilder shows its state.
             default -> parts.add(value.toString());
         }
         return parts;

@@ -32,7 +32,10 @@ final class StudentCodeInvoker {
      */
     private static final Duration MAX_CALL_TIME = Duration.ofSeconds(2);
 
-    /** Notices a waiting thread soon, and takes little time from a working one. */
+    /**
+     * How often the thread that runs the student's code is inspected. The interval is short enough
+     * to notice a waiting thread soon, and long enough not to slow down a working thread.
+     */
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(50);
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -46,7 +49,10 @@ final class StudentCodeInvoker {
     private Supplier<CourseNode> factory;
     private @Nullable StaticFieldWatcher staticFields;
 
-    /** The first promise that the running call has broken, even if the student has caught it. */
+    /**
+     * The first promise that the running call has broken. It is reported even if the student's code
+     * has caught the error.
+     */
     private @Nullable CourseCheckFailedError brokenInCall;
 
     private volatile @Nullable CourseCheckFailedError brokenByOtherThread;
@@ -165,8 +171,9 @@ final class StudentCodeInvoker {
     }
 
     /**
-     * Runs a callback of {@code ask}. Java casts and unboxes an answer before it enters the
-     * callback, so an exception there has no line of the student, and gets that of the request.
+     * Runs a callback of {@code ask}. Java casts and unboxes the answer before it enters the
+     * callback. If that fails, the stack trace contains no line of the student's code, so the line
+     * that called {@code ask} is reported instead.
      */
     void callBack(Runnable callback, StackTraceElement[] request) {
         try {
@@ -244,8 +251,9 @@ final class StudentCodeInvoker {
     }
 
     /**
-     * Returns whether the student has called a method that is meant to wait. Other methods can wait
-     * for a lock within Java, and do so for long on a busy machine.
+     * Returns whether the student's code has called a method whose purpose is to wait, such as
+     * {@code Thread.sleep}. Waiting in other methods does not count, because they may wait for an
+     * internal lock of the JDK, which can take long on a busy machine.
      */
     private static boolean studentWaits(ThreadInfo sample) {
         Thread.State state = sample.getThreadState();

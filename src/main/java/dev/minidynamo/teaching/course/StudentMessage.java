@@ -20,10 +20,16 @@ import java.util.stream.IntStream;
  */
 final class StudentMessage {
 
-    /** About two lines of a terminal. */
+    /**
+     * The maximum number of characters of a message that are shown, which is about two lines of a
+     * terminal.
+     */
     private static final int MAX_SHOWN = 200;
 
-    /** Deeper than a tree over the whole ring, with a record and a list on each level. */
+    /**
+     * The maximum nesting depth of a message. It allows for a Merkle tree over the whole ring, with
+     * a record and a list on each level.
+     */
     private static final int MAX_DEPTH = 200;
 
     final @Nullable Object body;

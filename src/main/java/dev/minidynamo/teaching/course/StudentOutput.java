@@ -8,21 +8,26 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Takes what a student's code prints. It passes on the beginning of the run that is shown. Of all
- * other output it keeps the last lines, for a run that cannot be repeated.
+ * Receives everything that a student's code prints. In the run that is shown to the student, it passes on the first lines. Of all other output it keeps the last lines, which are shown if a failed run cannot be repeated.
  *
  * <p>A loop that does not end goes on printing while the grader reports it, so all methods are
  * synchronized.
  */
 final class StudentOutput extends OutputStream {
 
-    /** More would push the story out of a terminal's history. */
+    /**
+     * The maximum number of the student's lines that are passed on. More lines would push the
+     * grader's report out of a terminal's history.
+     */
     static final int MAX_SHOWN_LINES = 500;
 
-    /** Few enough that the verdict stays on the screen. */
+    /**
+     * The maximum number of last lines that are kept. They are few, so that the verdict stays on
+     * the screen when they are printed.
+     */
     static final int MAX_LAST_LINES = 10;
 
-    /** Bounds the memory if a loop prints without line breaks. */
+    /** The maximum length of a line. It bounds the memory if a loop prints without line breaks. */
     static final int MAX_LINE_BYTES = 2_000;
 
     private final PrintStream out;
@@ -42,7 +47,7 @@ final class StudentOutput extends OutputStream {
         this.out = out;
     }
 
-    /** Forgets the output so far, and says whether that of the next run is shown. */
+    /** Discards the output so far, and sets whether the output of the next run is shown. */
     synchronized void beginRun(boolean shown) {
         line.reset();
         lineIsCut = false;

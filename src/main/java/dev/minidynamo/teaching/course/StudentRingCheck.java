@@ -8,13 +8,22 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Checks the preference lists of a cluster, and compares them with those of one more node. */
+/**
+ * Checks the preference lists of a cluster, and compares them with those of a cluster that has one
+ * more node.
+ */
 record StudentRingCheck(int nodes) implements CourseCheck {
 
-    /** Enough that chance changes a node's share only a little. */
+    /**
+     * The number of ring positions that are checked. With so many, chance has little effect on the
+     * measured share of a node.
+     */
     private static final int SAMPLES = 1_000;
 
-    /** As a multiple of an equal share. It allows for the scatter of a few vnodes. */
+    /**
+     * The largest share of the keys that a node may have, as a multiple of an equal share. It
+     * allows for the uneven shares that result from few virtual nodes.
+     */
     private static final double MAX_SHARE = 1.8;
 
     @Override

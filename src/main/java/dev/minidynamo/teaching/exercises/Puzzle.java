@@ -18,7 +18,7 @@ import java.util.function.Function;
  * A task for visitors: to bring a simulated cluster into a certain state with a few {@link
  * VisitorAction}s.
  *
- * @param acts the maximum number of acts
+ * @param acts the maximum number of actions that the visitor may use
  * @param moral the explanation with references to the paper, shown once the goal is reached
  * @param lesson the name of the lesson on the same subject
  */
@@ -43,7 +43,7 @@ public record Puzzle(
             Set<OptionalStoreFeature> without,
             Consumer<LessonScript> before) {}
 
-    /** Records a run with the acts of a visitor, and checks whether they reach the goal. */
+    /** Records a run with the actions of a visitor, and checks whether they reach the goal. */
     public Recording play(List<VisitorAction> actions) {
         if (actions.size() > acts) {
             throw new IllegalArgumentException(

@@ -104,7 +104,8 @@ public enum RuleExercise {
     public Recording run(int number, LessonRunOverrides overrides) {
         long seed = number <= revealingSeeds.size() ? revealingSeeds.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? SimClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
-        // The purge horizon would hide most mistakes in the rule for tombstones.
+        // The horizon, which is a node's record of the removals of tombstones, is disabled. It
+        // would hide most mistakes in the visitor's rule for tombstones.
         SimNodeFactory nodes =
                 new FeatureDisablingNodeFactory(overrides.without()).withoutHorizon();
         Recording recording =

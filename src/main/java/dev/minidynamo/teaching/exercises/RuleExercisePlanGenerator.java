@@ -29,7 +29,10 @@ import java.util.List;
  */
 final class RuleExercisePlanGenerator {
 
-    /** Small, because the exercises are about versions, not about sizes. */
+    /**
+     * The usual size of a value. It is small, because the exercises are about versions, not about
+     * sizes.
+     */
     private static final int VALUE_BYTES = 13;
 
     private final long seed;
@@ -151,7 +154,7 @@ final class RuleExercisePlanGenerator {
     static SimulationPlan longAbsence(long seed) {
         RuleExercisePlanGenerator generator =
                 new RuleExercisePlanGenerator(seed, spec(3, 2, 1, 30_000, Comparison.ALWAYS));
-        // The first owner stays, because it decides when a tombstone is removed.
+        // The first owner is never the absent node, because it decides when a tombstone is removed.
         int away = generator.owners().get(1 + generator.random.nextInt(2));
         int coordinator = generator.another(away);
         FaultKind kind = List.of(KILL, ISOLATE, PAUSE).get(generator.random.nextInt(3));

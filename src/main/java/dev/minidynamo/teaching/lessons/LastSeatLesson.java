@@ -18,14 +18,14 @@ final class LastSeatLesson {
     private static final int THIRD = 3;
 
     /**
-     * Lets a node meet its peers again, but is too short for the nodes to settle a proposal by
-     * themselves.
+     * The time for which the lesson runs after a node is back. It is long enough for the node to
+     * reach its peers again, but too short for the nodes to settle a proposal by themselves.
      */
     private static final long REJOIN_MILLIS = 1_500;
 
     /**
-     * By then, each unanswered write has become a hint. The lesson drops these without showing
-     * them, to keep its picture simple.
+     * The time after which each unanswered write has become a hint. The lesson drops these hints
+     * without showing them, to keep its picture simple.
      */
     private static final long HINT_MILLIS = 2_100;
 
@@ -181,7 +181,9 @@ final class LastSeatLesson {
                         + " 412.");
         beginRace(script, "With a condition, and a ballot that comes late");
         script.as("Ann").beginPutIfUnchanged(ANN, "Ann");
-        script.await(() -> script.sends(ANN, "ballot?")); // its next messages store the ballot
+        // After it has asked for the current ballots, Ann's node sends its own ballot. The next
+        // lines delay those messages.
+        script.await(() -> script.sends(ANN, "ballot?"));
         script.slow(ANN, BOB, SLOW_BALLOT_MILLIS);
         script.slow(ANN, THIRD, SLOW_BALLOT_MILLIS);
         script.await(() -> script.sends(ANN, "ballot"));

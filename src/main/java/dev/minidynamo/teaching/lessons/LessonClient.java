@@ -27,10 +27,16 @@ import java.util.function.Consumer;
 /** A simulated client that reads and writes one key. The recording shows its requests. */
 final class LessonClient {
 
-    /** Leaves the coordinator time to replace a silent owner with a fallback. */
+    /**
+     * The timeout of a request. It leaves the coordinator time to replace a silent owner with a
+     * fallback.
+     */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    /** Longer than the coordinator's timeout, so that its refusal still arrives. */
+    /**
+     * How long the client waits for an answer. This is longer than the timeout of the request, so
+     * that the client receives the coordinator's report of a timeout.
+     */
     private static final long MAX_WAIT_MILLIS = 2_500;
 
     final String name;

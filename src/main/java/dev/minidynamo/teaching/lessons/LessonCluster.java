@@ -47,19 +47,28 @@ public class LessonCluster {
     /** Fixed, so that a lesson is the same for everyone. */
     private static final long SEED = 1;
 
-    /** In milliseconds; longer than any lesson. */
+    /**
+     * The duration of a fault that does not end by itself, in milliseconds. It is longer than any
+     * lesson.
+     */
     private static final long FOR_EVER = 100_000_000;
 
-    /** Lets the nodes meet and agree on their ring before the lesson begins. */
+    /** The time before the lesson begins, in which the nodes meet and agree on their ring. */
     private static final long WARM_UP_MILLIS = 6_000;
 
-    /** Longer than the grace of simulated tombstones, for which a lesson may wait. */
+    /**
+     * The default limit for waiting for an event. It is longer than the grace period of simulated
+     * tombstones, because a lesson may wait for the removal of a tombstone.
+     */
     private static final long MAX_WAIT_MILLIS = 90_000;
 
-    /** As for the requests of {@link LessonClient}. */
+    /** The timeout of the writes of the other keys. {@link LessonClient} uses the same timeout. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    /** Short, so that waiting adds little time to a recording. */
+    /**
+     * The time for which the cluster runs after each write of another key, and between two checks
+     * in {@link #settle}. It is short, so that waiting adds little time to a recording.
+     */
     private static final long SHORT_PAUSE_MILLIS = 3;
 
     /**
@@ -68,7 +77,10 @@ public class LessonCluster {
      */
     private static final long POLL_MILLIS = 100;
 
-    /** Lets peers notice the last fault, and lets repairs begin. */
+    /**
+     * The minimum time for which the cluster runs on at the end. In this time, peers notice the
+     * last fault and repairs begin.
+     */
     private static final long SETTLE_NANOS = 5_000_000_000L;
 
     final SimCluster cluster;
@@ -234,8 +246,8 @@ public class LessonCluster {
     }
 
     /**
-     * Runs until the condition holds. If this takes too long, returns if {@link #maxWaitMillis} is
-     * set, and throws an exception otherwise.
+     * Runs until the condition holds. If the time limit passes first, the method returns normally
+     * if {@link #maxWaitMillis} is set, and otherwise throws an exception.
      */
     void await(BooleanSupplier reached) {
         long end = cluster.loop.nowNanos() + maxWaitMillis() * Clock.NANOS_PER_MILLI;
@@ -448,8 +460,8 @@ public class LessonCluster {
     }
 
     /**
-     * Whether W owners have a ballot, or a proposal that is not cleared, from the node at this
-     * position.
+     * Whether at least W owners hold a ballot or a proposal, as {@code role} says, that the node at
+     * position {@code writer} has written. A cleared proposal does not count.
      */
     boolean quorumHolds(HiddenKey role, int writer) {
         return IntStream.rangeClosed(1, owns())

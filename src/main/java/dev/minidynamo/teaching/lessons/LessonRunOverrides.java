@@ -14,7 +14,10 @@ import java.util.Set;
  */
 public record LessonRunOverrides(List<VisitorAction> actions, Set<OptionalStoreFeature> without) {
 
-    /** Lets peers notice the visitor's last action, so that its effect is recorded. */
+    /**
+     * The time for which a run continues after the visitor's last action. The nodes notice the
+     * action in this time, so that its effect is recorded.
+     */
     private static final long SETTLE_MILLIS = 5_000;
 
     public static final LessonRunOverrides NOTHING = new LessonRunOverrides(List.of(), Set.of());

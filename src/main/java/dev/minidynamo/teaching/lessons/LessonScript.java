@@ -24,18 +24,23 @@ import java.util.stream.Stream;
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With {@link LessonRunOverrides}, the events can differ from those that the texts describe. So
- * the lesson is also run without the change. If something that happens there is missing in a step
+ * <p>With {@link LessonRunOverrides}, the events can differ from those that the texts describe. So the lesson is also run without the overrides. If an event of that unchanged run is missing in a step
  * of the changed run, the text of the step is replaced by a description of the difference.
  */
 public final class LessonScript extends LessonCluster {
 
     public static final String KEY = "lunch";
 
-    /** Added to a step's usual time. After a visitor's change, its event may never come. */
+    /**
+     * How much longer a step may take than in the unchanged lesson. The limit is needed because,
+     * after a visitor's change, the event for which the step waits may never happen.
+     */
     private static final long TIMEOUT_MILLIS = 1_500;
 
-    /** Keeps a generated text about as short as the other texts of a lesson. */
+    /**
+     * The maximum number of sentences in a generated text. It keeps such a text about as short as
+     * the other texts of a lesson.
+     */
     private static final int MAX_SENTENCES = 3;
 
     private static final String OWN =
@@ -172,7 +177,10 @@ public final class LessonScript extends LessonCluster {
         solution = choice;
     }
 
-    /** Begins a race with the current step. It lasts until the next race begins. */
+    /**
+     * Begins a race between clients with the current step. The race lasts until the next race
+     * begins.
+     */
     void race(String title) {
         race = title;
     }

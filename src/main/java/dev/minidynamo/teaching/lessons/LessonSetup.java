@@ -23,10 +23,13 @@ public record LessonSetup(
         Set<LessonMessageTopic> topics,
         String key) {
 
-    /** More arcs would be too thin to see. */
+    /**
+     * The maximum number of virtual nodes of a node. With more, the arcs of the ring would be too
+     * thin to see.
+     */
     private static final int MAX_VNODES = 32;
 
-    /** The page has a different colour for each of this many nodes. */
+    /** The maximum number of nodes. The page has this many different colours for nodes. */
     public static final int MAX_NODES = 8;
 
     /** Returns a cluster with N = 3, R = 2 and W = 2. */

@@ -8,8 +8,8 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 /**
- * Nodes that keep hints and tombstones three times as long as other simulated nodes. So a hint does
- * not expire in the seconds that pass after each of a visitor's acts.
+ * Builds nodes that keep hints and tombstones three times as long as other simulated nodes do. This
+ * keeps a hint from expiring in the seconds that pass after each action of a visitor.
  */
 final class LongRetentionNodeFactory implements SimNodeFactory {
 

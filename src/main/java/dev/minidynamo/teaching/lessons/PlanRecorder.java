@@ -53,16 +53,25 @@ import java.util.stream.IntStream;
  */
 public final class PlanRecorder implements SimClients.Invoker {
 
-    /** Short, so that requests fail during a fault instead of outlasting it. */
+    /**
+     * The timeout of a request. It is short, so that requests fail during a fault instead of
+     * outlasting it.
+     */
     private static final long TIMEOUT_MILLIS = 1_000;
 
-    /** Lets the nodes open their stores before the first step. */
+    /** The time before the first step of the plan, in which the nodes open their stores. */
     private static final long BOOT_MILLIS = 200;
 
-    /** Ends the recording soon after the copies are equal, with few comparisons. */
+    /**
+     * How often the copies are checked for equality after the faults have ended. With this
+     * interval, few checks are needed, and the recording ends soon after the copies are equal.
+     */
     private static final long POLL_MILLIS = 500;
 
-    /** Ends a run whose copies never become equal, as with a wrong rule. */
+    /**
+     * The maximum time for which the run continues after the faults have ended. It ends a run whose
+     * copies never become equal, for example because a visitor's rule is wrong.
+     */
     private static final long MAX_AFTERMATH_MILLIS = 90_000;
 
     private final SimulationPlan plan;

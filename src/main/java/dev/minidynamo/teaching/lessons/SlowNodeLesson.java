@@ -22,19 +22,28 @@ final class SlowNodeLesson {
      */
     private static final int READS = 1_000;
 
-    /** Too rare to move the median, but frequent enough for the 99.9th percentile. */
+    /**
+     * The replica is slow in one of this many reads. That is too rare to change the median, but
+     * frequent enough to change the 99.9th percentile.
+     */
     private static final int ONE_IN = 100;
 
-    /** Many times a usual read, but far below its timeout. */
+    /**
+     * The delay of a slow answer. It is many times the latency of a usual read, but far below the
+     * timeout.
+     */
     private static final long SLOW_MILLIS = 40;
 
-    /** Separates one read from the next. */
+    /**
+     * The time from the start of one read to the start of the next, not counting the delay of a
+     * slow answer.
+     */
     private static final long SHORT_PAUSE_MILLIS = 3;
 
-    /** Keeps the start of the cluster out of the measurement. */
+    /** The time before the first read. It keeps the start of the cluster out of the measurement. */
     private static final long WARM_UP_MILLIS = 6_000;
 
-    /** So long that no slow read fails. */
+    /** The timeout of a read. It is so long that no slow read fails. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
     private SlowNodeLesson() {}

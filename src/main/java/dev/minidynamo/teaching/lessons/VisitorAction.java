@@ -14,18 +14,24 @@ import java.util.StringTokenizer;
  */
 public record VisitorAction(String text, long micros, List<String> words) {
 
-    /** All actions are part of the URL, whose length servers limit. */
+    /**
+     * The maximum number of actions in a run. All actions are part of the URL, and servers limit
+     * the length of a URL.
+     */
     private static final int MAX_PER_RUN = 60;
 
-    /** Bounds the work that one URL can ask for. */
+    /** The latest time that an action can have. It bounds the work that one URL can cause. */
     private static final long LATEST_MICROS = 300_000_000;
 
-    /** Values are drawn inside the picture, where there is little room. */
+    /**
+     * The maximum length of each part of an action, such as a value. Values are drawn inside the
+     * picture, where there is little room.
+     */
     private static final int MAX_WORD_LENGTH = 12;
 
     private static final String UNIT = "ms";
 
-    /** Parses the acts in a URL, which are separated by commas. */
+    /** Parses the actions in a URL, which are separated by commas. */
     public static List<VisitorAction> all(List<String> texts) {
         List<VisitorAction> actions =
                 split(String.join(",", texts), ",").stream().map(VisitorAction::of).toList();

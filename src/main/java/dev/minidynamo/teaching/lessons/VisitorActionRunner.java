@@ -17,15 +17,21 @@ import java.util.function.Consumer;
 /** Carries out {@link VisitorAction}s on a cluster, each at its time. */
 final class VisitorActionRunner {
 
-    /** In milliseconds; longer than any run. */
+    /**
+     * The duration of a fault that does not end by itself, in milliseconds. It is longer than any
+     * run.
+     */
     private static final long FOR_EVER = 100_000_000;
 
-    /** Short, so that the run shows the loss of data rather than an outage. */
+    /**
+     * How long a node is down while it gets an empty disk. The time is short, so that the run shows
+     * the loss of data rather than an outage.
+     */
     private static final long NEW_DISK_MILLIS = 400;
 
     private static final long HOUR_MILLIS = 3_600_000;
 
-    /** Clearly visible, but too short for a request to time out. */
+    /** The delay of a slow link. It is clearly visible, but too short for a request to time out. */
     private static final long SLOW_MILLIS = 100;
 
     private static final Set<String> REQUESTS = Set.of("put", "get", "delete");
@@ -41,7 +47,7 @@ final class VisitorActionRunner {
         this.overrides = overrides;
     }
 
-    /** Returns the keys that the page shows: the given ones, and those in the acts. */
+    /** Returns the keys that the page shows: the given keys, and the keys that the actions use. */
     static List<Key> keys(List<Key> first, List<VisitorAction> actions) {
         List<Key> keys = new ArrayList<>(first);
         for (VisitorAction visitorAction : actions) {
@@ -56,7 +62,7 @@ final class VisitorActionRunner {
         return keys;
     }
 
-    /** Schedules all acts. Each one runs after all other tasks of the same microsecond. */
+    /** Schedules all actions. Each one runs after all other tasks of the same microsecond. */
     void plan() {
         long began = cluster.loop.nowNanos();
         for (VisitorAction visitorAction : overrides.actions()) {

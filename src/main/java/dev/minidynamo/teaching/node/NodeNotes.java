@@ -34,7 +34,10 @@ public final class NodeNotes {
         return buffer;
     }
 
-    /** Returns the assembly of a node that takes notes or, if they are off, of an ordinary one. */
+    /**
+     * Returns an assembly that builds a node that takes notes or, if notes are disabled, an
+     * ordinary node.
+     */
     public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
         return buffer == null
                 ? new NodeAssembly(options, environment)

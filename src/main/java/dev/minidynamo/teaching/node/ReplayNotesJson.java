@@ -67,11 +67,16 @@ public final class ReplayNotesJson {
         return MAPPER.readValue(json, ReplayNotePage.class);
     }
 
-    /** Adds the name of the record to its fields. */
+    /**
+     * A Jackson mix-in that writes the name of a record's class into its JSON, beside its fields.
+     */
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     private interface Typed {}
 
-    /** Keeps the name that the field has in the notes of earlier releases. */
+    /**
+     * A Jackson mix-in that gives {@code membersFromFile} the JSON name that earlier releases use
+     * in their notes.
+     */
     private interface ReleasedRing {
 
         @JsonProperty("ofFiles")

@@ -29,8 +29,8 @@ public record RecordedNodeState(
     public record Hint(int key, int target, int version) {}
 
     /**
-     * Returns the number of the version that the node holds; {@link #NOTHING} for a key that the
-     * recording got later.
+     * Returns the number of the version that the node holds. Returns {@link #NOTHING} for a key
+     * that was added to the recording after this state.
      */
     public int copyOf(int key) {
         return key < copies.size() ? copies.get(key) : NOTHING;

@@ -122,7 +122,10 @@ public final class RecordedVersionTable {
         return key.isHidden() ? numberOfHidden(key, version, null) : numberOf(version);
     }
 
-    /** Returns the number of a hidden key's copy, whose content is known only if it was learned. */
+    /**
+     * Returns the number of a hidden key's copy. The content of a proposal is known only if its
+     * cell was passed to {@code learn}.
+     */
     int numberOfHidden(IndexEntry entry) {
         Version version = entry.version();
         return numberOfHidden(
@@ -157,7 +160,10 @@ public final class RecordedVersionTable {
         cells.put(cell.version(), cell);
     }
 
-    /** Learns a cell and its key, so that vector clocks count only the writes of this key. */
+    /**
+     * Remembers a cell and its key. The key is needed so that a vector clock counts only the writes
+     * of that key.
+     */
     public void learn(Key key, Cell cell) {
         if (!key.isHidden()) {
             learn(cell);
@@ -205,8 +211,9 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * Shortens a value, and quotes it if it looks like something else, such as a tombstone or two
-     * siblings. Only a plus sign between siblings has ordinary spaces on both sides.
+     * Shortens a value, and quotes it if it could be mistaken for something else, such as a
+     * tombstone or two siblings. Siblings are separated by " + ", so a space before a plus sign in
+     * a quoted value becomes a non-breaking space.
      */
     private static String shown(String value, int longest) {
         String text = shortened(value, longest);

@@ -37,7 +37,10 @@ public class SimClusterRecorder implements SimClusterListener {
     /** The time that an answer takes from a node to a client. */
     private static final long TO_CLIENT_NANOS = 200_000;
 
-    /** Bounds the time that one recording can take. */
+    /**
+     * The maximum number of calls of {@link #sample}. It bounds the time that one recording can
+     * take.
+     */
     private static final int MAX_SAMPLES = 1_000_000;
 
     private final SimCluster cluster;

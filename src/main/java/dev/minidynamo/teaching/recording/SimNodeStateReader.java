@@ -28,7 +28,10 @@ public final class SimNodeStateReader {
      */
     private static final long BELIEF_NANOS = 100_000_000;
 
-    /** Rounded, so that a drifting clock does not make a new state at each sample. */
+    /**
+     * The error of a node's clock is rounded to a multiple of this time. Otherwise, a drifting
+     * clock would create a new state at each sample.
+     */
     private static final long CLOCK_STEP_MILLIS = 100;
 
     private static final String LOG = "kv";

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The last thing that has disturbed a cluster: a node has ended or was paused, a link got a fault,
- * or the ring has changed. The end of a fault is not one.
+ * or the ring has changed. The end of a fault does not count as a disturbance.
  */
 record LatestFault(long micros, ReplayEvent event) {
 
@@ -51,8 +51,9 @@ record LatestFault(long micros, ReplayEvent event) {
     }
 
     /**
-     * Returns the keys that the fault has affected within a time: first those for which a hint was
-     * kept, then those that had to be delivered, then those whose requests have failed.
+     * Returns the keys that the fault has affected in a period. The keys for which a hint was kept
+     * come first, then the keys whose missed values were delivered later, and then the keys whose
+     * requests have failed.
      */
     List<Key> affectedKeys(List<ReplayChapter> chapters, long fromMicros, long toMicros) {
         List<ReplayChapter> later =

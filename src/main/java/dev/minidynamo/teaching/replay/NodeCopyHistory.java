@@ -106,7 +106,10 @@ final class NodeCopyHistory {
         }
     }
 
-    /** Adds a write that a node has acknowledged, for the case that its own notes are lost. */
+    /**
+     * Records the copy that results from a write that a node has acknowledged, unless the node's
+     * own notes show it. This is needed if those notes were lost.
+     */
     private void addUnlessNoted(RecordedRequestAndReply exchange) {
         if (exchange.request() instanceof Request.Write(var key, var cell, _, var hintFor)
                 && hintFor == null
@@ -136,7 +139,6 @@ final class NodeCopyHistory {
         return held.getOrDefault(key, Map.of()).getOrDefault(node, new TreeMap<>());
     }
 
-    /** Returns all changes of all copies. */
     List<Change> changes() {
         return held.values().stream()
                 .flatMap(ofKey -> ofKey.values().stream())
@@ -167,7 +169,6 @@ final class NodeCopyHistory {
                 .orElse(RecordedRequestAndReply.NEVER);
     }
 
-    /** Returns all known cells. */
     Iterable<Reply.KeyCell> cells() {
         return cells.values();
     }

@@ -97,8 +97,8 @@ final class ProcessEventTimeAligner {
     }
 
     /**
-     * Whether the first event of a node only says that it was already down or paused, because
-     * nothing shows that it was alive before.
+     * Whether the first event of a node describes a state that began before the history. This is
+     * assumed if the node is down or paused, and nothing shows that it was alive before the event.
      */
     private boolean isOlder(Event first) {
         boolean runs =
@@ -123,8 +123,8 @@ final class ProcessEventTimeAligner {
                             paused ? event.micros() : end(event, lastNote(event));
                     case SILENT -> end(event, Long.MIN_VALUE); // its process may continue later
                     case UP -> {
-                        // A message of a paused node can still be under way, and is then no sign of
-                        // life.
+                        // A message that the node sent before its pause can arrive during the
+                        // pause. Such a message does not show that the node runs again.
                         long earliest =
                                 paused ? Math.max(since, event.micros() - NOTICED_MICROS) : since;
                         yield since == Long.MIN_VALUE ? event.micros() : up(event, earliest);

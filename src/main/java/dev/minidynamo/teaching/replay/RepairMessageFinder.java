@@ -119,7 +119,8 @@ final class RepairMessageFinder {
                 long sent = timed.micros();
                 long stored =
                         copies.gets(to, key, sent, copy -> NodeCopyHistory.includes(copy, cell));
-                // A fetched copy may get lost, and only its receiver's store shows that it did not.
+                // A fetched copy may get lost on the way, so it counts only if the receiver stored
+                // it soon afterwards.
                 if (stored - sent < FETCH_MICROS) {
                     long received = stored - sent > NodeCopyHistory.LATE_MICROS ? stored : sent;
                     all.add(

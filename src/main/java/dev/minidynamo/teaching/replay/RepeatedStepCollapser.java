@@ -22,7 +22,10 @@ import java.util.function.Predicate;
  */
 final class RepeatedStepCollapser {
 
-    /** A key with more requests is busy. People who use the console seldom send as many. */
+    /**
+     * A key with more than this many requests counts as busy. People who use the console seldom
+     * send so many.
+     */
     private static final int MAX_SINGLE_REQUESTS = 12;
 
     /** Up to this many reads of a busy key between two steps are shown without a sentence. */
@@ -110,7 +113,10 @@ final class RepeatedStepCollapser {
         };
     }
 
-    /** Returns the index of the write that has caused a hint; otherwise the given index. */
+    /**
+     * If the chapter at {@code index} is about a hint, returns the index of the write that caused
+     * the hint. Returns {@code index} for any other chapter, or if there is no such write.
+     */
     private static int cause(List<ReplayChapter> chapters, int index) {
         ReplayChapter chapter = chapters.get(index);
         if (!(chapter.event() instanceof ReplayEvent.HintKept hint)) {

@@ -31,12 +31,15 @@ public record Replay(String format, long startMillis, List<Scene> scenes, Record
         return last(step -> scenes.get(step).latestFault());
     }
 
-    /** Returns the number of the last request that began by a time, or 0 if there is none. */
+    /**
+     * Returns the number of the step of the last request that began at or before {@code millis}, or
+     * 0 if there is none.
+     */
     public int requestAt(long millis) {
         return last(step -> scenes.get(step).request() && beganMillis(step) <= millis);
     }
 
-    /** Returns the number of the last step that began by a time, or 0 if there is none. */
+    /** Returns the number of the last step that began at or before {@code millis}, or 0 if there is none. */
     public int stepAt(long millis) {
         return last(step -> beganMillis(step) <= millis);
     }

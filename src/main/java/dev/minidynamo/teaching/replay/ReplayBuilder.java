@@ -156,7 +156,10 @@ public final class ReplayBuilder {
         planNotes();
     }
 
-    /** An owner without notes about a key may have a copy, if the key is older than the history. */
+    /**
+     * If a key is older than the history, marks the copies of its owners as unknown at the
+     * beginning. An owner may have a copy although it has no notes about the key.
+     */
     private void planUnknownCopies(Key key) {
         if (nodes.stream().anyMatch(node -> copies.at(node, key, NodeCopyHistory.ALWAYS) != null)) {
             new Ring(rings.getFirst().members())

@@ -111,7 +111,10 @@ sealed interface ReplayEvent {
     /** A node considers others down, and is the first one to do so. */
     record Suspicion(String observer, List<String> nodes) implements ReplayEvent {}
 
-    /** The faults of links have changed to these; both lists are empty if all links work. */
+    /**
+     * The faults of the links have changed. The fields describe the new state; both lists are empty
+     * if all links work.
+     */
     record Network(List<List<String>> sides, List<Link> links) implements ReplayEvent {}
 
     /** A link with a fault: all messages get lost, or some of them, or they take longer. */

@@ -37,7 +37,10 @@ import java.util.Set;
  */
 final class ReplayEventExtractor {
 
-    /** Events that are closer than this look like one to a viewer. */
+    /**
+     * Suspicions of one observer that are less than this time apart are combined, because they look
+     * like one event to a viewer.
+     */
     private static final long TOGETHER_MICROS = 500_000;
 
     private final MergedReplayNotes history;
@@ -61,7 +64,9 @@ final class ReplayEventExtractor {
             NodeCopyHistory copies) {
         ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
         extractor.addProcesses(processEvents);
-        extractor.addRenewedProposals(); // first, because they can overtake requests
+        // Renewed proposals are added before the requests, because they can cause the response to a
+        // request that began earlier.
+        extractor.addRenewedProposals();
         extractor.addRequests();
         extractor.addHints();
         extractor.addSuspicions();
@@ -217,7 +222,10 @@ final class ReplayEventExtractor {
                         cell != null && NodeCopyHistory.includes(ofTarget, cell)));
     }
 
-    /** Adds the first node that considers another one down, but not those that follow it. */
+    /**
+     * Adds a chapter when a node is the first to consider another node down. Further nodes that
+     * come to the same conclusion get no chapter.
+     */
     private void addSuspicions() {
         Map<NodeId, Set<NodeId>> observers = new HashMap<>();
         Map<NodeId, ReplayChapter> last = new HashMap<>();

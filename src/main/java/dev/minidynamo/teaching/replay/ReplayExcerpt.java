@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 record ReplayExcerpt(
         List<ReplayChapter> background, List<ReplayChapter> chapters, long fromMicros) {
 
-    /** Lets a replay show the state before its first event. */
+    /**
+     * How long before its first event a replay begins, so that it shows the state before that
+     * event.
+     */
     private static final long LEAD_IN_MICROS = 300_000;
 
     /** The time in which the other nodes notice a fault. */

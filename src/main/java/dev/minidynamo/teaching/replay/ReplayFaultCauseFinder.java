@@ -69,7 +69,10 @@ final class ReplayFaultCauseFinder {
         }
     }
 
-    /** Whether this happens whenever a cluster starts. A replay does not begin with it. */
+    /**
+     * Whether the chapter is of a kind that occurs whenever a cluster starts: a process starts or
+     * is up, or a node suspects another node. A replay does not begin with such a chapter.
+     */
     static boolean isOpening(ReplayChapter chapter) {
         return switch (chapter.event()) {
             case ReplayEvent.Suspicion _ -> true;

@@ -12,7 +12,10 @@ final class ReplayIntroAndOutro {
 
     private ReplayIntroAndOutro() {}
 
-    /** Returns the text of the first step, with the faults whose beginning is not known. */
+    /**
+     * Returns the text of the first step. It names the nodes that are already down or paused when
+     * the replay begins.
+     */
     static String intro(List<String> names, List<RecordedNodeState> first) {
         StringBuilder text = new StringBuilder("This is the cluster before it happened.");
         for (String condition : List.of("down", "paused")) {

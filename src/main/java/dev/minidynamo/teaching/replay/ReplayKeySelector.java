@@ -20,10 +20,16 @@ import java.util.Set;
  */
 record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
-    /** Each node shows its copy of each key, so more would crowd the picture. */
+    /**
+     * The maximum number of keys in a replay. Each node shows its copy of each key, so more keys
+     * would crowd the picture.
+     */
     private static final int MAX_SHOWN = 4;
 
-    /** Bounds the time for the choice when a load has used many keys. */
+    /**
+     * The maximum number of keys that are considered. It bounds the time that the selection takes
+     * if clients have used many keys.
+     */
     private static final int MAX_EXAMINED = 100;
 
     /**

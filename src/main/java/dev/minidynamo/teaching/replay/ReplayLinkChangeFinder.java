@@ -30,8 +30,7 @@ final class ReplayLinkChangeFinder {
     record Report(long micros, NodeId node, List<Note.Fault> faults) {}
 
     /**
-     * Returns the reports in the order of their times. The faults of a process end with it. Those
-     * of a silent node count again when it answers, unless it has noted others by then.
+     * Returns the reports in the order of their times. The faults that a process injects end when the process ends or falls silent. When a silent node answers again, the faults that it noted last apply again.
      *
      * @param processEvents the events of processes, with their corrected times
      */

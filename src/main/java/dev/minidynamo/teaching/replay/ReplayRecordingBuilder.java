@@ -33,7 +33,7 @@ public final class ReplayRecordingBuilder {
     private final List<Key> keys;
     private final StateChangeText changes;
 
-    /** The names that pages give to the keys of scenarios, by the whole key. */
+    /** For each key of a scenario, the short name under which the pages show it. */
     private final Map<String, String> shortNames = new LinkedHashMap<>();
 
     private final List<String> sentences = new ArrayList<>();
@@ -57,7 +57,10 @@ public final class ReplayRecordingBuilder {
         }
     }
 
-    /** Returns a text in which the keys of scenarios are named as on the other pages. */
+    /**
+     * Replaces the keys of scenarios in a text with their short names, which the other pages use
+     * too.
+     */
     String withShortKeys(String text) {
         String result = text;
         for (Map.Entry<String, String> name : shortNames.entrySet()) {
@@ -147,7 +150,8 @@ public final class ReplayRecordingBuilder {
                             .orElseThrow();
             boolean request =
                     begun.stream().anyMatch(one -> one.event() instanceof ReplayEvent.Request);
-            // The first key is one that the latest fault has affected.
+            // The step of the latest fault is about the first key, because the keys that this fault
+            // has affected come first.
             Key key =
                     beginsLatestFault && !keys.isEmpty() ? keys.getFirst() : begun.getLast().key();
             step(text, events.size(), key, request);
@@ -168,7 +172,10 @@ public final class ReplayRecordingBuilder {
         shown = now;
     }
 
-    /** Begins a step with an event. The step before it ends with the event before. */
+    /**
+     * Begins a step at the event with the number {@code event}. The previous step ends one event
+     * earlier.
+     */
     public void step(String text, int event, @Nullable Key key, boolean request) {
         end(event - 1, "");
         int from = Math.max(0, event - 1);
@@ -178,7 +185,10 @@ public final class ReplayRecordingBuilder {
                 new Replay.Scene(key == null ? -1 : keys.indexOf(key), request, beginsLatestFault));
     }
 
-    /** Ends the last step with an event, and adds a sentence to it unless that is empty. */
+    /**
+     * Ends the last step at the event with the number {@code event}, and appends {@code sentence}
+     * to its text.
+     */
     public void end(int event, String sentence) {
         if (!steps.isEmpty()) {
             Recording.Step last = steps.removeLast();

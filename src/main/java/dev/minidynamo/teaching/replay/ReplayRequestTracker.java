@@ -27,8 +27,9 @@ final class ReplayRequestTracker {
     static final long FLIGHT_MICROS = 200;
 
     /**
-     * A node sees a request as shorter than its client does. So two requests count as one after the
-     * other only if there is so much time between them.
+     * The time by which each request is extended at both ends before requests are compared. For the
+     * client, a request begins earlier and ends later than for the node. So two requests count as
+     * consecutive only if there is a clear gap between them.
      */
     private static final long MARGIN_MICROS = 10_000;
 

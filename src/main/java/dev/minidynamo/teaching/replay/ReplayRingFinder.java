@@ -14,7 +14,10 @@ final class ReplayRingFinder {
 
     record TimedRing(long micros, Membership members) {}
 
-    /** Returns the rings in their order. A node that has yet to join has a ring of its own. */
+    /**
+     * Returns the rings in their order. A ring counts only if it has had more changes than the
+     * previous ring. This excludes the separate ring of a node that has yet to join.
+     */
     static List<TimedRing> of(MergedReplayNotes history) {
         List<TimedRing> rings = new ArrayList<>();
         for (MergedReplayNotes.TimedNote timed : history.notes()) {

@@ -139,7 +139,7 @@ final class ReplayState {
                         hints.stream().filter(hint -> nodes.contains(hint.target())).toList());
     }
 
-    /** Removes a delivered hint, unless the keeper's own notes say so already. */
+    /** Removes a delivered hint. Does nothing if a note of the keeper has already removed it. */
     void dropHint(NodeId keeper, Key key, NodeId target, Cell delivered) {
         Predicate<Note.Hint> isDelivered =
                 hint ->

@@ -109,13 +109,17 @@ final class WriteHolderFinder {
                         && !hint.siblings().holds(write.version());
     }
 
-    /** Returns where a write is stored, whose coordinator got it and answered it at these times. */
+    /**
+     * Returns the nodes on which a write is stored. Its coordinator received the write at {@code
+     * askedMicros} and answered at {@code answeredMicros}.
+     */
     ReplayEvent.Storage locate(
             NodeId coordinator, Key key, Version write, long askedMicros, long answeredMicros) {
         long late = answeredMicros + NodeCopyHistory.LATE_MICROS;
         Set<NodeId> stored = new TreeSet<>(acknowledged.before(write, late));
         if (copies.gets(coordinator, key, askedMicros, copy -> isOf(write, copy)) < late) {
-            stored.add(coordinator); // its message to itself is not noted
+            // The coordinator's message to itself is not noted, so its copy is the only evidence.
+            stored.add(coordinator);
         }
         Stream<NodeId> newer =
                 copies.nodes(key).stream()

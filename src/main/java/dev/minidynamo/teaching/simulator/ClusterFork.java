@@ -10,10 +10,16 @@ import java.util.List;
 /** Backups of all nodes, which an operator later starts as a separate cluster. */
 final class ClusterFork {
 
-    /** Long enough for restored nodes to catch up, and for a pass over the tombstones. */
+    /**
+     * The time for which the fork runs before it may delete a key. It is long enough for the
+     * restored nodes to catch up, and for a pass over the tombstones.
+     */
     private static final long START_MILLIS = 12_000;
 
-    /** Long enough for the removal of a tombstone. */
+    /**
+     * The time for which the fork runs after it has deleted a key. It is long enough for the
+     * removal of the tombstone.
+     */
     private static final long REMOVAL_MILLIS = SimNodeOptions.GRACE_MILLIS + 4_000;
 
     private final SimCluster original;

@@ -12,7 +12,10 @@ import java.util.function.LongConsumer;
 /** Applies a {@link Fault} to the cluster, and reverts it when its time is over. */
 public final class FaultInjector {
 
-    /** Covers a few small records, so that most of a segment stays readable. */
+    /**
+     * The size of a misplaced block. It covers a few small records, so that most of a segment stays
+     * readable.
+     */
     private static final int BLOCK = 256;
 
     private final SimCluster cluster;

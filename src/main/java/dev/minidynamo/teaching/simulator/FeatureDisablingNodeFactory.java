@@ -35,7 +35,10 @@ import java.util.function.Consumer;
 public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, boolean usesHorizon)
         implements SimNodeFactory {
 
-    /** Delays a fake reply, so that a caller that repeats its request does not spin. */
+    /**
+     * The delay of a fake reply. It keeps a caller that repeats its request from looping without a
+     * pause.
+     */
     private static final long ANSWER_MILLIS = 200;
 
     private static final Reply OFF = new Reply.Refused(Reason.UNSUPPORTED, "this part is disabled");

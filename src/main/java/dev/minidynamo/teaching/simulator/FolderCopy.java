@@ -28,7 +28,7 @@ public record FolderCopy(Map<String, byte[]> files) {
         return BACKED_UP.contains(path) || (path.startsWith("kv/") && path.endsWith(".seg"));
     }
 
-    /** Replaces the folder of a node that does not run. */
+    /** Replaces the data folder of a node with these files. The node must not be running. */
     public void replace(SimNode node) {
         node.disk().lose();
         copyOver(node);

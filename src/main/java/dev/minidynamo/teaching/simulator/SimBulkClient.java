@@ -71,7 +71,10 @@ public final class SimBulkClient {
         this.cluster = cluster;
     }
 
-    /** Sends a batch; {@code listener} is asked when the batch reaches its node. */
+    /**
+     * Sends a batch. When the batch reaches its node, {@code listener} is called to supply the
+     * receiver of the outcomes.
+     */
     public void send(PlanStep.Batch batch, Supplier<BatchListener> listener) {
         send(batch, (_, _) -> listener.get());
     }
@@ -91,6 +94,8 @@ public final class SimBulkClient {
     }
 
     /**
+     * Sends a batch with a deadline, and schedules its repetition if it has one.
+     *
      * @param offsetMillis the time that the first node has reported, minus the client's own clock
      */
     private void attempt(PlanStep.Batch batch, long offsetMillis, BatchObserver observer) {
@@ -152,7 +157,7 @@ public final class SimBulkClient {
         };
     }
 
-    /** Lists keys up to the last page, or to the first one that fails. */
+    /** Lists keys page by page, until the last page is reached or a page fails. */
     public void list(PlanStep.Listing listing, PageObserver observer) {
         list(listing, null, observer);
     }

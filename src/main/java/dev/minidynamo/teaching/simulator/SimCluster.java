@@ -172,7 +172,8 @@ public final class SimCluster {
         }
         int number = known == null ? rings.size() - 1 : known;
         if (ring.members().epoch() > rings.get(number).epoch()) {
-            rings.set(number, ring.members()); // its members have agreed on it, so its epoch rises
+            // The members have now agreed on this ring, which has raised its epoch.
+            rings.set(number, ring.members());
         }
         return number;
     }

@@ -57,7 +57,10 @@ public final class SimDisk implements Disk {
 
     public static final Faults NONE = (operation, path, ordinal) -> null;
 
-    /** Smaller than a block of a real disk, because the simulated files are small too. */
+    /**
+     * The size of a block in bytes. It is smaller than on a real disk, because the simulated files
+     * are small too.
+     */
     private static final int BLOCK = 512;
 
     /**
@@ -66,10 +69,13 @@ public final class SimDisk implements Disk {
      */
     private static final int NEARLY_FULL = 4 * BLOCK;
 
-    /** About the time of a fast SSD. */
+    /** The default duration of a sync, which is about that of a fast SSD. */
     private static final long SYNC_NANOS = 140_000;
 
-    /** About the time of a system call that reaches only the page cache. */
+    /**
+     * The duration of any other operation, which is about that of a system call that reaches only
+     * the page cache.
+     */
     private static final long OTHER_NANOS = 2_000;
 
     private final SimRandom random;

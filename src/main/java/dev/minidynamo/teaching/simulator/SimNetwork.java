@@ -58,7 +58,7 @@ public final class SimNetwork {
     /** The time of arrival that is reported for a lost message. */
     public static final long LOST = -1;
 
-    /** Far more than the small values of a simulation can fill. */
+    /** The size limit of an encoded answer. The small values of a simulation never come near it. */
     private static final int ANSWER_BYTES = 8 << 20;
 
     private static final Reply OVERDUE =
@@ -189,7 +189,10 @@ public final class SimNetwork {
         };
     }
 
-    /** Breaks the connections of some callers after the process of {@code node} has ended. */
+    /**
+     * Is called when the process of {@code node} has ended. About half of the unanswered requests
+     * to it fail at once with a broken connection.
+     */
     void processEnded(SimNode node) {
         for (Call call : List.copyOf(calls)) {
             if (call.to == node && !call.answered && random.nextInt(2) == 0) {
@@ -277,7 +280,10 @@ public final class SimNetwork {
                         : byDeadline(item.timeoutMillis(), call.to.process(), answer));
     }
 
-    /** Answers at the timeout of the request if the node has not answered until then. */
+    /**
+     * Returns a receiver that passes on only the first reply. If the node has not replied within
+     * {@code millis}, the reply {@link #OVERDUE} is passed on instead.
+     */
     private Consumer<Reply> byDeadline(int millis, SimProcess process, Consumer<Reply> answer) {
         boolean[] answered = {false};
         Consumer<Reply> first =

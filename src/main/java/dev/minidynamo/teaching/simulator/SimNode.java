@@ -25,7 +25,10 @@ public final class SimNode {
      */
     private static final long RESTART_MILLIS = 400;
 
-    /** Short, so that requests from before the restart may still be under way. */
+    /**
+     * How long a node is down when it restarts with a new {@code nodes.json}. The time is short, so
+     * that requests from before the restart may still be under way.
+     */
     private static final long NEW_FILE_MILLIS = 100;
 
     public enum End {

@@ -29,10 +29,16 @@ public final class SimNodeOptions {
     /** The grace period and the maximum age of hints in plans that remove dead entries early. */
     private static final long BEYOND_THE_PLAN_MILLIS = 10 * 86_400_000L;
 
-    /** Short enough that hints expire during the longer faults of a plan. */
+    /**
+     * The maximum age of a hint. It is short enough that hints expire during the longer faults of a
+     * plan.
+     */
     public static final long HINT_AGE_MILLIS = 8_000;
 
-    /** Short enough that a delayed message can exceed it within a plan. */
+    /**
+     * The maximum age of a message. It is short enough that a delayed message can exceed it within
+     * a plan.
+     */
     public static final long MESSAGE_AGE_MILLIS = 4_000;
 
     /**
@@ -41,10 +47,15 @@ public final class SimNodeOptions {
      */
     private static final long YOUNG_MILLIS = 300;
 
-    /** Small, so that a short run rotates and compacts its logs. */
+    /**
+     * The size of a segment. It is small, so that even a short run rotates and compacts its logs.
+     */
     private static final int SEGMENT_BYTES = 8 << 10;
 
-    /** Small, so that the sorted index of the keys has several blocks even with few keys. */
+    /**
+     * The maximum number of keys in a block of the sorted index. It is small, so that the index has
+     * several blocks even with few keys.
+     */
     private static final int MAX_BLOCK_KEYS = 4;
 
     /**

@@ -13,12 +13,15 @@ import java.util.List;
 public final class SimOperator {
 
     /**
-     * Short, so that the operator tries the next change while the previous one is still in
-     * progress.
+     * How often the operator looks for a change to make. The interval is short, so that the
+     * operator tries the next change while the previous one is still in progress.
      */
     private static final long RETRY_MILLIS = 500;
 
-    /** A node that is killed never answers, so the operator asks again after this time. */
+    /**
+     * How long the operator waits for an answer before it asks again. A node that is killed never
+     * answers.
+     */
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final SimCluster cluster;

@@ -17,6 +17,8 @@ public final class SimProcess {
     private boolean paused;
 
     /**
+     * Creates a running process.
+     *
      * @param crashed runs if a {@link SimCrashError} ends this process, but not after {@link #end}
      */
     SimProcess(Runnable crashed) {

@@ -27,6 +27,8 @@ public final class SimWorker implements DiskWorker {
     private long lateMillis;
 
     /**
+     * Creates an idle worker.
+     *
      * @param jobNanos returns the duration of a job without its disk operations; called once per
      *     job
      */

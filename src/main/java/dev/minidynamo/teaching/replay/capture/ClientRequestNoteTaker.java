@@ -24,7 +24,10 @@ final class ClientRequestNoteTaker {
 
     private final ReplayNoteBuffer buffer;
 
-    /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
+    /**
+     * Notes changes of the ring and of the faults of links. It runs before a request is noted, so
+     * that a fault precedes the requests that it affects.
+     */
     private final Runnable noteRingAndFaults;
 
     ClientRequestNoteTaker(ReplayNoteBuffer buffer, Runnable noteRingAndFaults) {

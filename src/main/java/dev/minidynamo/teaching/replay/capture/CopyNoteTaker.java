@@ -29,7 +29,10 @@ import java.util.TreeMap;
  */
 final class CopyNoteTaker {
 
-    /** Few, because each is looked up again and again on the event loop. */
+    /**
+     * The maximum number of watched keys. It is small, because each key is looked up again and
+     * again on the event loop.
+     */
     private static final int MAX_KEYS = 64;
 
     /** Stands for the value of a damaged record. */
@@ -90,7 +93,9 @@ final class CopyNoteTaker {
         noteCopies(key, keys.computeIfAbsent(key, _ -> new LastSeen()), written);
     }
 
-    /** Finds the changes without a request, such as a deleted hint or a removed tombstone. */
+    /**
+     * Notes the changes that no request has caused, such as a deleted hint or a removed tombstone.
+     */
     void noteChanges() {
         keys.forEach((key, seen) -> {
             if (buffer.isNoted(key)) {

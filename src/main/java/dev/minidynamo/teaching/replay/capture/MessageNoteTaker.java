@@ -19,13 +19,19 @@ import java.util.function.Supplier;
  */
 final class MessageNoteTaker {
 
-    /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
+    /**
+     * If anti-entropy fetches more than this many copies at once, only the copies of recently used
+     * keys are noted.
+     */
     private static final int FEW_COPIES = 16;
 
     private final ReplayNoteBuffer buffer;
     private final Supplier<List<Note.Fault>> faults;
 
-    /** Null at first, so that a new process notes that its links have no faults yet. */
+    /**
+     * The faults that were noted last. It is null at first, so that a new process takes a note even
+     * if its links have no faults.
+     */
     private @Nullable List<Note.Fault> lastFaults;
 
     MessageNoteTaker(ReplayNoteBuffer buffer, Supplier<List<Note.Fault>> faults) {

@@ -17,7 +17,10 @@ import java.util.List;
  */
 public final class ReplayNoteBuffer {
 
-    /** The buffer only has to last until the dashboard has read it. */
+    /**
+     * The maximum number of notes. The buffer only has to hold a note until the dashboard has read
+     * it.
+     */
     static final int MAX_NOTES = 8_192;
 
     /**
@@ -118,7 +121,8 @@ public final class ReplayNoteBuffer {
         if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
             sampleFewerKeys(0);
         } else if (zeroBits > 0 && recent < SAMPLE / 8) {
-            // Only one step, because a single busy key in a small sample can look like a high load.
+            // The sample is only doubled, because a single busy key in a small sample can look like
+            // a high load.
             sampleFewerKeys(zeroBits - 1);
         }
         recent = 0;
@@ -126,8 +130,8 @@ public final class ReplayNoteBuffer {
     }
 
     /**
-     * Returns the notes after {@code sequence}, or all notes if the reader knows those of another
-     * process.
+     * Returns the notes after {@code sequence}. If {@code ofProcess} is not this process, the
+     * sequence number belongs to another process, and all notes are returned.
      */
     public ReplayNotePage page(long ofProcess, long sequence) {
         long known = ofProcess == process ? sequence : 0;

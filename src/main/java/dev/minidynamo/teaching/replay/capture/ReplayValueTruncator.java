@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 /** Shortens values, so that notes need little memory and a replay can show them. */
 final class ReplayValueTruncator {
 
-    /** A character has at most four bytes in UTF-8. */
+    /**
+     * The number of bytes of a value that are decoded. They are enough for the longest text that is
+     * shown, because a character has at most four bytes in UTF-8.
+     */
     private static final int MAX_BYTES_READ = 4 * RecordedVersionTable.MAX_LENGTH_IN_TEXT;
 
     /** Estimates of the memory for a note, and for each of its versions. */

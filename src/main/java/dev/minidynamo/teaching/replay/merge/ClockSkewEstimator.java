@@ -13,7 +13,10 @@ import java.util.List;
  */
 public final class ClockSkewEstimator {
 
-    /** Far from any real difference, with room to add without overflow. */
+    /**
+     * Stands for the absence of a lower limit. It is far below any real difference between clocks,
+     * and can still be added without overflow.
+     */
     private static final long UNLIMITED = Long.MIN_VALUE / 4;
 
     private ClockSkewEstimator() {}

@@ -84,7 +84,10 @@ record PeerRequestNotes(
                 from, to, key, request, began, began + third, reply, ended - third, ended);
     }
 
-    /** Returns the exchange according to the receiver, if the sender was killed. */
+    /**
+     * Returns the exchange according to the notes of the receiver alone. This is needed if the
+     * sender was killed.
+     */
     RecordedRequestAndReply byReceiver() {
         return new RecordedRequestAndReply(
                 from, to, key, request, began - FLIGHT_MICROS, began, reply, ended, NEVER);

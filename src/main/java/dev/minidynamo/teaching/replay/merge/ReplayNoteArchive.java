@@ -19,15 +19,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps the notes of all nodes for some minutes, because a killed process takes its own ones with
- * it. Thread-safe.
+ * Keeps the notes of all nodes for some minutes, because a killed process loses the notes in its own buffer. Thread-safe.
  */
 public final class ReplayNoteArchive {
 
-    /** Long enough to kill a node, explain the effect, restart it, and open the replay. */
+    /**
+     * How long notes are kept. The time is enough to kill a node, explain the effect, restart the
+     * node, and open the replay.
+     */
     private static final long KEPT_MICROS = 180_000_000;
 
-    /** Bounds the memory for a node under load. */
+    /**
+     * The maximum number of recent notes of one process. It bounds the memory for a node under
+     * load.
+     */
     private static final int MAX_NOTES = 20_000;
 
     /** Old notes are removed once in this many new notes, because removing scans all notes. */
@@ -42,7 +47,10 @@ public final class ReplayNoteArchive {
      */
     private static final int MAX_READINGS = 60;
 
-    /** Bounds the memory if a node fails again and again. */
+    /**
+     * The maximum number of events of processes. It bounds the memory if a node fails again and
+     * again.
+     */
     private static final int MAX_EVENTS = 500;
 
     private final Map<NodeId, List<ProcessNotes>> nodes = new LinkedHashMap<>();

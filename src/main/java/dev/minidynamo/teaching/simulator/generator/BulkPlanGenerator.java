@@ -33,7 +33,10 @@ public final class BulkPlanGenerator {
                     PlanGenerator.SPEEDS,
                     PlanGenerator.FILES);
 
-    /** Above the ids of the other requests, and below those that must be served. */
+    /**
+     * The id of the first added request. It is above the ids of the base plan's ordinary requests,
+     * and below the ids of the requests that must succeed.
+     */
     private static final int FIRST_ID = PlanStep.Request.SERVED / 2;
 
     private static final List<String> PREFIXES = List.of("", "", "key-", "key-1");

@@ -19,7 +19,10 @@ import java.util.List;
  */
 record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec spec, List<PlanStep> steps) {
 
-    /** Few, because most races need only one or two delays. */
+    /**
+     * The maximum number of delayed operations in a plan. It is small, because most races need only
+     * one or two delays.
+     */
     private static final int MAX_LATE = 5;
 
     /** Draws a speed for each disk and each link. */

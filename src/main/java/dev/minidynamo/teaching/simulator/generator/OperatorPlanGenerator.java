@@ -50,13 +50,19 @@ public final class OperatorPlanGenerator {
     /** The first seed of these plans. */
     public static final long FIRST_SEED = 6_000_000_000L;
 
-    /** Long enough for tombstones to be removed meanwhile. */
+    /**
+     * The longest random delay, for example before a node starts. It is long enough for tombstones
+     * to be removed in the meantime.
+     */
     private static final int MAX_DELAY_MILLIS = (int) SimNodeOptions.GRACE_MILLIS + 10_000;
 
     /** The time by which nodes that start together have met, and have taken some writes. */
     private static final long SETTLED_MILLIS = 4_000;
 
-    /** Long enough for a copy of the cluster to start, delete a key, and remove its tombstone. */
+    /**
+     * The time that a separately run copy of the cluster gets to start, delete a key, and remove
+     * the key's tombstone.
+     */
     private static final long FORK_MILLIS = SimNodeOptions.GRACE_MILLIS + 16_000;
 
     /** How long a node is down while it gets an empty disk. */
@@ -193,7 +199,8 @@ public final class OperatorPlanGenerator {
         spares = nodes - first;
         long all = (1L << nodes) - 1;
         long at = SETTLED_MILLIS + random.nextInt(4_000);
-        if (random.nextInt(2) == 0) { // The cluster has had a change before.
+        // In half of the plans, the cluster has already grown by one node before.
+        if (random.nextInt(2) == 0) {
             steps.add(new PlanStep.NewRing(SETTLED_MILLIS, (1L << (first + 1)) - 1, 0));
             first++;
             at += SETTLED_MILLIS;
@@ -233,7 +240,8 @@ public final class OperatorPlanGenerator {
         w = 2 + random.nextInt(2);
         r = n - w + 1;
         keys = 30;
-        sizes = SimClusterSpec.Sizes.TIGHT; // Copying takes many seconds.
+        // With these sizes, copying the keys to the new node takes many seconds.
+        sizes = SimClusterSpec.Sizes.TIGHT;
         long at = SETTLED_MILLIS + 1_000 + random.nextInt(3_000);
         SimClusterSpec spec = spec(at + 20_000);
         int replaced = random.nextInt(3);
@@ -262,7 +270,8 @@ public final class OperatorPlanGenerator {
                 };
         long at = SETTLED_MILLIS + random.nextInt(4_000);
         useFileFor(at, node, 3_000 + delay(), members | 1L << node);
-        if (w > 1 && random.nextInt(3) == 0) { // on a new machine
+        // Sometimes the node also starts with an empty disk, as on a new machine.
+        if (w > 1 && random.nextInt(3) == 0) {
             restartWithEmptyDisk(at, node);
             // The node regards itself as part of a new cluster until it meets the others.
             strictHolds = false;
@@ -391,7 +400,8 @@ public final class OperatorPlanGenerator {
         spares = 1 + random.nextInt(2);
         nodes = first + spares;
         if (random.nextInt(2) == 0) {
-            sizes = SimClusterSpec.Sizes.TIGHT; // Copying takes many seconds.
+            // With these sizes, copying the keys to the new node takes many seconds.
+            sizes = SimClusterSpec.Sizes.TIGHT;
         }
         long at = restoreFromFork(random.nextInt(first));
         long joinMillis = at - 4_000 + random.nextInt(6_000);
@@ -482,7 +492,8 @@ public final class OperatorPlanGenerator {
     }
 
     /**
-     * Adds a few faults that destroy nothing, and requests: at the beginning and after the action.
+     * Adds a few faults that destroy no data. Also adds requests, both at the beginning of the plan
+     * and after the operator's action.
      */
     private SimClusterSpec finish(long actionMillis, long endMillis) {
         SimClusterSpec spec = spec(endMillis + 2_000);

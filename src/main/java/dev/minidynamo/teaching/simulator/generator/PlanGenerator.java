@@ -181,7 +181,8 @@ public final class PlanGenerator {
         if (seed >= SPEEDS) {
             DiskAndLinkDelayGenerator speeds = new DiskAndLinkDelayGenerator(late, spec, steps);
             speeds.add();
-            // In these two themes, some nodes must stay healthy.
+            // The themes SOME_DOWN and FULL_DISK get no late operations, because some of their
+            // nodes must stay healthy.
             if (theme != SOME_DOWN && theme != FULL_DISK) {
                 speeds.addLateOperations();
             }

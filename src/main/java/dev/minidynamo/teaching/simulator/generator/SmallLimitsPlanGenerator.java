@@ -34,13 +34,19 @@ public final class SmallLimitsPlanGenerator {
     /** The first seed of these plans. */
     public static final long FIRST_SEED = 5_000_000_000L;
 
-    /** Enough that copying them takes many seconds. */
+    /**
+     * The number of keys that each plan writes first. With so many, copying them takes many
+     * seconds.
+     */
     private static final int KEYS = 200;
 
     /** The time by which all keys have been written. */
     private static final int FILLED_MILLIS = 3_000;
 
-    /** Short, so that requests meet each phase of a fault. */
+    /**
+     * The time between two writes of the first key. It is short, so that there are requests in each
+     * phase of a fault.
+     */
     private static final int BUSY_PERIOD_MILLIS = 40;
 
     private enum Style {

@@ -310,7 +310,8 @@ final class ThemeFaultGenerator {
         if (random.nextInt(2) == 0) {
             add(200, ISOLATE, target, holder, 4_000, 0);
         }
-        // These writes need the holder, so they end before its disk is full, even on slow links.
+        // These writes need the node that holds the hints. They are sent so early that they end
+        // before its disk is full, even on slow links.
         for (int key = 0; key < spec.keys(); key++) {
             workload.addServed(
                     3_000 + random.nextInt(500), PlanStep.Verb.PUT, any(healthy), key, true);

@@ -34,7 +34,10 @@ public final class UnequalNodesPlanGenerator {
     /** The time by which the nodes have met. */
     private static final int BEGIN_MILLIS = 4_000;
 
-    /** Longer than the minimum age, so that removals and writes overlap. */
+    /**
+     * The length of the period in which new keys are written. It is longer than the minimum age of
+     * a tombstone, so that removals and writes overlap.
+     */
     private static final int FLOW_MILLIS = 22_000;
 
     /**

@@ -24,7 +24,10 @@ public final class WaitingPlanGenerator {
 
     private static final int KEYS = 130;
 
-    /** In a list, key-90 to key-99 come last. The pages of these plans end before them. */
+    /**
+     * The first of the keys that are written all the time. These keys, key-90 to key-99, come last
+     * in a list, and the watched pages end before them.
+     */
     private static final int FIRST_BUSY_KEY = 90;
 
     private static final int FIRST_LEASE_KEY = 95;
@@ -128,7 +131,7 @@ public final class WaitingPlanGenerator {
                     new PlanStep.Request(
                             arrival(), ++requests, Verb.GET, node(), key, strict, 0, 0, 0, 0));
         }
-        // A list that reads each key costs twenty times as much, so only some plans have them.
+        // A list that reads each key costs twenty times as much, so only some plans have such lists.
         boolean readsKeys = random.nextInt(busy ? 6 : 2) == 0;
         for (int i = (busy ? 9 : 0) + random.nextInt(8); i > 0; i--) {
             follow(listing(crowdedNode, "", FULL_PAGE + i, readsKeys));

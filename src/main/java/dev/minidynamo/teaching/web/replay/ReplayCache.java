@@ -22,10 +22,13 @@ import java.util.zip.InflaterInputStream;
  */
 final class ReplayCache {
 
-    /** Bounds the entries, however small the replays are. */
+    /** The maximum number of replays that are kept, however small they are. */
     static final int MAX_REPLAYS = 1_000;
 
-    /** Leaves most of the dashboard's heap for its other work. */
+    /**
+     * The maximum total size of the compressed replays. It leaves most of the dashboard's heap for
+     * other work.
+     */
     static final int MAX_BYTES = 24 << 20;
 
     /**
@@ -38,7 +41,6 @@ final class ReplayCache {
      */
     record Origin(@Nullable Key key, long fromMillis, long requestMillis, long lastStepMillis) {}
 
-    /** A kept replay. */
     static final class CachedReplay {
         private final Origin origin;
         private final byte[] compressed;

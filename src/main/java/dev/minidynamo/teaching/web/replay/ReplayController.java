@@ -24,7 +24,7 @@ import org.springframework.web.servlet.view.RedirectView;
 @Controller
 final class ReplayController {
 
-    /** As long as the archive keeps notes. */
+    /** How far a replay can reach into the past. The archive keeps notes for the same time. */
     private static final long MAX_MILLIS = 180_000;
 
     private final ReplayNotesPoller notes;

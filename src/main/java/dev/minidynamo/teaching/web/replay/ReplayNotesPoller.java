@@ -48,7 +48,10 @@ public final class ReplayNotesPoller {
      */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** Short, because a kill waits for this read. */
+    /**
+     * The timeout of a request for notes. It is short, because the dashboard reads the notes of a
+     * node before it kills the node.
+     */
     private static final Duration TIMEOUT = Duration.ofMillis(700);
 
     /**
@@ -71,7 +74,9 @@ public final class ReplayNotesPoller {
                     task -> Thread.ofPlatform().daemon().name("notes").unstarted(task));
 
     /**
-     * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
+     * Creates the poller and starts polling.
+     *
+     * @param timer runs the polling. It is used instead of {@code @Scheduled}, which would put the name of this class into a metric
      */
     ReplayNotesPoller(ProcessSupervisor supervisor, NodeClient http, TaskScheduler timer) {
         this.supervisor = supervisor;
@@ -129,7 +134,7 @@ public final class ReplayNotesPoller {
         }
     }
 
-    /** Returns everything that is known. */
+    /** Returns all notes and events that the archive holds. */
     CollectedReplayNotes collected() {
         return archive.collected();
     }
