@@ -34,7 +34,10 @@ class RefusalsTest {
     /** The number of seeds of each kind that every build runs. */
     private static final long SEEDS = 15;
 
-    /** A seed of {@code sim/seeds.txt} with reasons that few other seeds have. */
+    /**
+     * A seed from {@code sim/seeds.txt} that provokes reasons for a refusal that few other seeds
+     * provoke.
+     */
     private static final long RARE = PlanGenerator.SPEEDS + 50;
 
     /** Reasons that the message format defines, but that no release sends. */
@@ -80,7 +83,10 @@ class RefusalsTest {
                 .isEmpty();
     }
 
-    /** Runs seeds until nodes have got all reasons. */
+    /**
+     * Runs up to {@link #SEEDS} seeds, and stops once the nodes have received every reason for a
+     * refusal.
+     */
     private void run(LongConsumer simulation) {
         for (long seed = 1; seed <= SEEDS && !missing.isEmpty(); seed++) {
             simulation.accept(seed);

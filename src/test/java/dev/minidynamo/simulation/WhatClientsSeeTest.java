@@ -157,7 +157,8 @@ class WhatClientsSeeTest {
                         story.tryPut(owner2, LUNCH, "cake", w(2, mode))
                                 instanceof WriteOutcome.DiskFull,
                 seconds(20));
-        // The third replica may hold the cake, which a strict read would have to store on another.
+        // A strict read may fail here. The third replica may hold "cake", and the read would have
+        // to store that value on one of the full replicas.
         ReadOutcome read = story.get(owner1, LUNCH, r(2, mode));
         if (!(mode == STRICT && read instanceof ReadOutcome.Unavailable)) {
             assertThat(textsOf(read.values())).singleElement().isIn("cake", "fish 79");

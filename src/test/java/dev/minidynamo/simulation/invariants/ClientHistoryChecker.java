@@ -145,7 +145,7 @@ public final class ClientHistoryChecker
         return strictlyStored.get(key);
     }
 
-    /** Whether a delete or an expiry may have ended this version of a key, or a newer one. */
+    /** Whether this version of a key, or a newer one, may have been deleted or may have expired. */
     boolean mayHaveEnded(Key key, Version version) {
         return operations.values().stream()
                 .filter(write -> write.key.equals(key) && !write.rejected())
@@ -260,7 +260,8 @@ public final class ClientHistoryChecker
         RecordedOperation operation =
                 new RecordedOperation(request, key, value, cluster.loop.nowNanos());
         operation.began = ++moment;
-        // A change of the ring must not hide what the first owners held before it.
+        // A version that all owners on the first ring held must still be found after the ring has
+        // changed.
         operation.heldEverywhere =
                 higher(
                         monitor.heldByAll().held(target.ring(), key),

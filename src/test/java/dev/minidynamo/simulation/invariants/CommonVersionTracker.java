@@ -45,8 +45,9 @@ final class CommonVersionTracker {
     }
 
     /**
-     * Returns what all first owners held before the ring ever changed, or null. A later write does
-     * not count: if N grows, it can reach all of them and still miss a new owner.
+     * Returns the highest version that all owners on the first ring held before the ring ever
+     * changed, or null. A later write does not count: if N grows, such a write can reach all of the
+     * first owners and still miss a new owner.
      */
     Version heldBeforeFirstChange(Key key) {
         return heldBeforeFirstChange.get(key);

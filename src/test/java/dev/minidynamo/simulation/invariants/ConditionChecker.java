@@ -207,7 +207,10 @@ final class ConditionChecker {
         }
     }
 
-    /** Whether wrong clocks have shown a retry a value that had expired for the first attempt. */
+    /**
+     * Whether wrong clocks may explain the result of a retry: the first attempt regarded a value as
+     * expired, but the retry found the same value alive.
+     */
     private boolean disagreesOnExpiry(RecordedOperation retry, Stored base) {
         return monitor.deadlines().anyClockWasWrong()
                 && base != null
@@ -215,7 +218,10 @@ final class ConditionChecker {
                 && base.cell.version().equals(retry.version());
     }
 
-    /** A refusal that names a version is also checked as a strict read (I6). */
+    /**
+     * Checks that a write was refused only if its condition was false. A refusal that names a
+     * version is also checked as a strict read (I6).
+     */
     private void checkRefusal(Attempt attempt) {
         RecordedOperation write = attempt.write;
         if (write.written instanceof WriteOutcome.ConditionFailed refused) {
@@ -247,7 +253,10 @@ final class ConditionChecker {
         return entry == null ? null : entry.getValue();
     }
 
-    /** Returns the writes that may have left a cell. The deletes of one node can look alike. */
+    /**
+     * Returns the writes that may have created a cell. There can be several, because the deletes of
+     * one coordinator cannot always be told apart.
+     */
     private List<RecordedOperation> originsOf(Stored effect) {
         Key key = effect.cell.key();
         if (effect.cell.tombstone()) {

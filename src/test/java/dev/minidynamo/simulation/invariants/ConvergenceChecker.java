@@ -103,7 +103,7 @@ public final class ConvergenceChecker {
                         + " holds "
                         + meta;
             } else if (node.node().store().read(key).isRefusal(Reason.UNREADABLE)) {
-                // This read makes the store notice the damage, so that the copy gets repaired.
+                // The read above makes the store notice the damage, so that the copy gets repaired.
                 return key + " is damaged at " + node.id;
             }
         }
@@ -187,7 +187,10 @@ public final class ConvergenceChecker {
                 .filter(Objects::nonNull);
     }
 
-    /** A dead entry stays as long as its hidden keys, whose versions may be from a wrong clock. */
+    /**
+     * Whether a hidden key of this key has a version later than {@code millis}, for example from a
+     * wrong clock. A dead entry is not removed before its hidden keys.
+     */
     private boolean hasHiddenKeyAfter(Key key, long millis) {
         return HiddenKey.allOf(key).stream()
                 .flatMap(this::copies)

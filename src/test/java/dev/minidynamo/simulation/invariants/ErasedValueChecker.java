@@ -64,7 +64,10 @@ public final class ErasedValueChecker {
         }
     }
 
-    /** The operator keeps the folder of a node that is about to get a new one. */
+    /**
+     * Records the folder of a node that is about to get a new folder. The operator keeps the old
+     * folder, so its values are not erased.
+     */
     public void movedAway(SimNode node) {
         movedAway.add(FolderContents.copyOf(node.disk()));
     }

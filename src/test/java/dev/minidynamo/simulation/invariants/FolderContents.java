@@ -18,15 +18,20 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What {@code export --data-dir} finds in simulated folders. */
+/** Reads simulated folders in the same way as {@code export --data-dir}. */
 public final class FolderContents {
 
-    /** Small, so that the export needs several passes in most plans. */
+    /**
+     * The memory for keys in one pass of the export. It is small, so that the export needs several
+     * passes in most plans.
+     */
     private static final long MAX_KEY_BYTES = 4 << 10;
 
     private FolderContents() {}
 
-    /** Returns a copy that can be read without counting as operations of the node. */
+    /**
+     * Returns a copy of a disk. Reading the copy does not count among the node's disk operations.
+     */
     public static SimDisk copyOf(SimDisk disk) {
         return SimDisk.copyOf(disk, new SimRandom(0));
     }
@@ -43,8 +48,9 @@ public final class FolderContents {
     }
 
     /**
-     * Returns the values of each cart in any folder, or set aside in it. A merge would hide some of
-     * them, because a shortened version vector covers even the writes that its cluster had lost.
+     * Returns all values of each cart that are stored or set aside in any folder. The copies are
+     * not merged, because a merge would hide some values: a pruned version vector covers even the
+     * writes that its cluster had lost.
      */
     public static Map<Key, List<Cell.Live>> unmerged(List<SimDisk> disks) {
         Map<Key, List<Cell.Live>> values = new TreeMap<>();

@@ -145,7 +145,7 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         return erasedValues;
     }
 
-    /** Whether the old values of a fork may pass for current ones (P7). */
+    /** Whether the nodes may mistake the old values of a fork for current values (P7). */
     boolean forkMayPass() {
         return mayBeMisled || forkIsDisguised;
     }
@@ -276,7 +276,10 @@ public sealed class InvariantMonitor implements SimClusterListener permits Story
         return stores.heldBy(node, key);
     }
 
-    /** What a node's store holds of a key, whatever happens to its power, or null. */
+    /**
+     * Returns the version of a key that a node's store would still hold after a power loss, or
+     * null.
+     */
     Version syncedBy(SimNode node, Key key) {
         return unsynced().possible() ? unsynced().synced(node, key) : heldBy(node, key);
     }

@@ -37,10 +37,16 @@ import java.util.function.Consumer;
  */
 public final class ListChecker {
 
-    /** A page may start again within one timeout, and then has six steps of one timeout each. */
+    /**
+     * The maximum duration of a page, in timeouts. A page may be restarted during the first
+     * timeout, and then has six steps of one timeout each.
+     */
     private static final int MAX_STEPS = 7;
 
-    /** Two more rounds of up to four messages each, and the three passes of a read. */
+    /**
+     * The maximum duration of a page of a complete list, in timeouts. Such a page also needs two
+     * more rounds of up to four messages each, and the three passes of a read.
+     */
     private static final int MAX_COMPLETE_STEPS = MAX_STEPS + 11;
 
     private final SimCluster cluster;
@@ -179,7 +185,11 @@ public final class ListChecker {
         return byUnheard;
     }
 
-    /** A change of the ring can leave a write on fewer nodes than have acknowledged it. */
+    /**
+     * P16: checks that a page of a complete list contains the acknowledged writes. After a change
+     * of the ring, it is checked only if all members were heard, because a write can then be on
+     * fewer nodes than have acknowledged it.
+     */
     private void checkComplete(Page page, ListOutcome.Page keys) {
         int unheard = keys.unheard().size();
         if (unheard < page.acknowledged.size()
@@ -197,7 +207,8 @@ public final class ListChecker {
     }
 
     /**
-     * An exception of P16: the members cannot know what new nodes have accepted among themselves.
+     * Whether a write was coordinated by a node that has not joined yet. This is an exception of
+     * P16, because the members cannot know which writes new nodes have accepted among themselves.
      */
     private boolean isFromANodeThatHasYetToJoin(Page page, Version write) {
         SimNode writer = cluster.nodes.get(SimClusterSpec.index(write.writer()));
@@ -249,7 +260,10 @@ public final class ListChecker {
         }
     }
 
-    /** The entry of a cart has the newest write that the cart has seen, which may be a delete. */
+    /**
+     * Checks that the listed values belong to their entry. The entry of a cart has the version of
+     * the newest write that the cart has seen, which may be a delete, so its values can be older.
+     */
     private void checkValues(Page page, Reply.PageEntry entry, List<Cell.Live> values) {
         boolean cart = isCart(page, entry.key());
         check(cart ? !values.isEmpty() : values.size() == 1, "a wrong number of values", page);

@@ -68,19 +68,20 @@ public final class LostWriteChecker {
 
     // ---- what happens
 
-    /** A write was acknowledged with this w. */
+    /** Records that a write was acknowledged with this w. */
     void acknowledged(Key key, Version version, int w) {
         acknowledged.add(key, version, w);
         // The check after this event removes the key again if a store holds the write.
         onlyHinted.add(key);
         if (monitor.unsynced().lastLossNanos() >= 0) {
-            surfaced(key, version); // perhaps its copies were lost meanwhile
+            // A power loss may have destroyed the copies before the acknowledgement arrived.
+            surfaced(key, version);
         }
     }
 
     /**
-     * Returns the highest acknowledged version that was stored by more nodes than disks have been
-     * destroyed, or null.
+     * Returns the highest acknowledged version whose w is greater than the number of destroyed
+     * disks, or null.
      */
     private Version acknowledged(Key key) {
         return acknowledgedWithout(0, key);
@@ -141,7 +142,7 @@ public final class LostWriteChecker {
                                 && (key == null || hint.key.equals(key)));
     }
 
-    /** A disk is gone. */
+    /** Records that the disk of a node is gone. */
     void lost(SimNode node) {
         hints.keySet().removeIf(hint -> hint.holder == node.index);
         lookAtAll();

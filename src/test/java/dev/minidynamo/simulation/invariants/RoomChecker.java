@@ -21,12 +21,16 @@ import java.util.List;
  */
 public final class RoomChecker {
 
-    /** Half a segment. A compaction for less is not worth the copying. */
+    /**
+     * The number of dead bytes that a full disk may keep, which is half a segment. Freeing less is
+     * not worth the copying of a compaction.
+     */
     private static final long MAX_GARBAGE_BYTES = 4 << 10;
 
     /**
-     * Long enough for a dead entry to reach the minimum age, and for several passes that remove
-     * dead entries. The last client has ended before this time begins.
+     * The time within which a dead entry must be removed. It is long enough for the entry to reach
+     * the minimum age, and for several passes of the reaper. The last client has ended before this
+     * time begins.
      */
     private static final long REMOVAL_MILLIS = 30_000;
 

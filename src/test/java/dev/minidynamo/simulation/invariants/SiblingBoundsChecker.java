@@ -45,7 +45,10 @@ public final class SiblingBoundsChecker implements SimClusterListener {
         byLeaf.computeIfAbsent(MerkleTree.leafOf(key.token()), _ -> new ArrayList<>()).add(key);
     }
 
-    /** Takes each cell while it is still in memory, because a read of the disk may meet a fault. */
+    /**
+     * Collects each cell that the node stores, while the cell is still in memory. A later read from
+     * the disk could fail because of an injected fault.
+     */
     @Override
     public void opened(SimNode node, Node assembled) {
         WalStore store = assembled.store();

@@ -63,7 +63,7 @@ public final class SiblingHistoryChecker {
      */
     private static final long CLOCK_ERROR_MILLIS = 2_000;
 
-    /** A put or delete; its value is its number, or that of an earlier write. */
+    /** A put or a delete. The value of a put is its own id, or the value of an earlier write. */
     private static final class Write {
 
         private final int id;
@@ -275,7 +275,7 @@ public final class SiblingHistoryChecker {
         };
     }
 
-    /** A value that was written to the key before; the request's own number if none was. */
+    /** Returns a value that was written to the key before, or {@code id} if there is none. */
     private int anotherValueOf(Key key, int id) {
         for (Write earlier : writes.values()) {
             if (earlier.key.equals(key) && !earlier.deletes) {
@@ -305,7 +305,10 @@ public final class SiblingHistoryChecker {
         }
     }
 
-    /** The value with this number: the number, and in every tenth value many spaces. */
+    /**
+     * Returns the bytes of the value with this number. They are its digits, followed by many spaces
+     * in every tenth value.
+     */
     private static byte[] bytes(int number) {
         String padding = number % 10 == 7 ? " ".repeat(SimulationPlan.LARGE_BYTES) : "";
         return (number + padding).getBytes(StandardCharsets.US_ASCII);

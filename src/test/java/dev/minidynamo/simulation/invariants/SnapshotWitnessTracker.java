@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Finds the nodes that start from a snapshot of their disk when all peers have ended since it was
- * restored. No process remembers that such a node had more data, so it cannot know of its loss
- * (P13).
+ * Finds the nodes that start from a snapshot of their disk after all their peers have ended at
+ * least once since the restore. No running process remembers that such a node had more data, so the
+ * node cannot know of its loss (P13).
  */
 final class SnapshotWitnessTracker {
 
@@ -63,7 +63,10 @@ final class SnapshotWitnessTracker {
         }
     }
 
-    /** Whether such a node has reported an older copy of the key than it had before the restore. */
+    /**
+     * Whether a node that was restored without knowing of its loss has reported an older copy of
+     * the key than it had before the restore.
+     */
     boolean hasMisled(Key key, ReplicaAnswersReport rounds) {
         return rounds.asked().replicas().stream().anyMatch(answer -> showsLoss(key, answer));
     }

@@ -27,7 +27,10 @@ public final class StarvationChecker {
     private static final int FIRST_ID = PlanStep.Request.SERVED - 1_000;
     private static final int WRITES = 12;
 
-    /** Each rival may have one turn, and one more while the request for a turn is on its way. */
+    /**
+     * How many other writes may overtake a write. Each rival may have one turn, and one more while
+     * the request for a turn is on its way.
+     */
     private static final int MAX_OVERTAKING_WRITES = 6;
 
     private final SimCluster cluster;
@@ -43,7 +46,10 @@ public final class StarvationChecker {
         this.key = cluster.spec.keys() - 1;
     }
 
-    /** Does nothing unless the plan has conditional writes, and its last ring still allows them. */
+    /**
+     * Lets up to three members contend for one key, and checks that each gets its turn. Does
+     * nothing unless the plan has conditional writes, and its last ring still allows them.
+     */
     public void check(LongConsumer runFor) {
         List<SimNode> writers = cluster.members().stream().limit(3).toList();
         ClusterConfig config = writers.getFirst().node().ring().members().config();
@@ -87,7 +93,8 @@ public final class StarvationChecker {
                         cluster.keys.get(key),
                         new ValueToWrite(request.value(), Cell.DEFAULT_CONTENT_TYPE, 0),
                         _ -> true);
-        // A single owner needs no messages, and writes many times before a rival is heard.
+        // With N=1, the owner needs no messages, so it writes many times before the request of a
+        // rival arrives.
         int maxOvertaking = config.n() == 1 ? WRITES : MAX_OVERTAKING_WRITES;
         int writtenBefore = written;
         // The nodes take turns only after their writes have collided. The node that wins the first collision learns of it from a loser, and may have begun its next write by then.

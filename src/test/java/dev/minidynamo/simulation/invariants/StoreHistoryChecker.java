@@ -277,7 +277,8 @@ final class StoreHistoryChecker {
         notDeletedBefore(node, key, version, meta.tombstone());
         monitor.timestampChecker().notFromTheFuture(node, key, version);
         if (!destroyed.get(node.index)
-                || running.store().holds(key, version)) { // not a damaged record
+                // On a damaged disk, only a record that is still intact has to be durable.
+                || running.store().holds(key, version)) {
             durability.shows(node, key, version);
         }
     }
@@ -326,8 +327,9 @@ final class StoreHistoryChecker {
         notHidden(node, key);
         Version deleted = monitor.heldByAll().deleted(node.ring(), key);
         if (deleted != null && !tombstone && !destroyed.get(node.index) && !monitor.forkMayPass()) {
-            // All owners have the version of a proposal before all have the tombstone that clears
-            // it.
+            // A hidden key may also get the same version as the delete, because the tombstone that
+            // clears a proposal has the version of that proposal. All owners have that version
+            // before all of them have the tombstone.
             InvariantViolation.check(
                     version.isNewerThan(deleted) || (key.isHidden() && version.equals(deleted)),
                     "I5",

@@ -118,7 +118,10 @@ public final class StoryMonitor extends InvariantMonitor {
         return false;
     }
 
-    /** Of several puts with the same value, prefers the earliest that was not rejected. */
+    /**
+     * Returns the put that wrote a cell, or null. Of several puts with the same value, it prefers
+     * the earliest that was not rejected.
+     */
     @Override
     RecordedOperation putOf(Key key, Cell.Live cell) {
         RecordedOperation acknowledged = puts.get(key).acknowledged.get(cell.version());
@@ -138,7 +141,7 @@ public final class StoryMonitor extends InvariantMonitor {
         return node.last().options().antiEntropy().minTombstoneAgeMillis();
     }
 
-    /** Reads in one pass, because a story may have many thousands of keys. */
+    /** Reads the folders in one pass, because a story may have many thousands of keys. */
     @Override
     Map<Key, Cell> readFolders(List<SimDisk> disks) {
         return FolderContents.of(disks, /* maxKeyBytes= */ 256 << 20);

@@ -76,7 +76,7 @@ public final class StrictHistoryChecker {
         }
         List<Version> possible = new ArrayList<>(answer.forgotten);
         // A backup can bring back an old tombstone after a newer one was removed. The client gets
-        // the same 404 as if there were no tombstone, so the read is judged like that one.
+        // the same 404 as if there were no tombstone, so the read is judged as if it had found nothing.
         boolean readOldTombstone =
                 operation.found() instanceof Cell.Tombstone
                         && possible.contains(operation.version());

@@ -62,10 +62,10 @@ final class TimestampChecker {
     }
 
     /**
-     * Notes how far ahead the hybrid clocks are of nodes that have to trust their own wall clocks.
-     * This must be noted when a version is assigned, not when it is stored. By then its writer may
-     * know the other clocks, and the other nodes follow its hybrid clock even if no store ever has
-     * the version.
+     * Records how far the hybrid clock of a node is ahead while the node has to trust its own wall
+     * clock. This must be recorded when a version is assigned, not when it is stored, for two
+     * reasons. When the version is stored, its writer may already know the other clocks. And the
+     * other nodes follow the writer's hybrid clock even if no store ever has the version.
      */
     void afterEvent() {
         long limit = Version.timestampOf(nowMillis() + DRIFT_MILLIS);

@@ -47,14 +47,17 @@ final class VersionContentChecker {
                 .toList();
     }
 
-    /** Whether this version of a key, or a newer one, has been dead for that long by now. */
+    /** Whether this version of a key, or a newer one, has been dead for at least {@code millis}. */
     boolean isDeadSince(Key key, Version version, long millis) {
         long now = SimClock.START_MILLIS + cluster.loop.nowMillis();
         return contents.get(key).tailMap(version).values().stream()
                 .anyMatch(c -> c.deadSinceMillis <= now - millis);
     }
 
-    /** The versions of a key that have been dead for that long, the newest first. */
+    /**
+     * Returns the versions of a key that have been dead for at least {@code millis}, the newest
+     * first.
+     */
     List<Version> deadSince(Key key, long millis) {
         long latest = SimClock.START_MILLIS + cluster.loop.nowMillis() - millis;
         return contents.get(key).descendingMap().entrySet().stream()

@@ -89,7 +89,7 @@ public final class WaitingChecker {
         this.unbudgeted = new int[cluster.nodes.size()];
     }
 
-    /** Starts a client, and with the first one the checks. */
+    /** Starts a waiting client. The first call also starts the periodic checks. */
     public void follow(PlanStep.Waiting step) {
         if (clients.isEmpty()) {
             checkClients();
@@ -114,7 +114,10 @@ public final class WaitingChecker {
         }
     }
 
-    /** A read asks three owners, and fallbacks too if owners fail. */
+    /**
+     * Checks that no node has sent more requests than its budget of reads allows. One read may ask
+     * three owners, or all nodes if there was a fault.
+     */
     private void checkBudget() {
         int perRead = isDisturbedSince(now() - BUDGET_WINDOW_MILLIS) ? cluster.nodes.size() : 3;
         for (SimNode node : cluster.nodes) {
@@ -320,7 +323,10 @@ public final class WaitingChecker {
             return reads * 1_000 / (large ? LARGE_READS_PER_SECOND : SMALL_READS_PER_SECOND);
         }
 
-        /** Returns the time of two reads. A list also waits for those that run before it. */
+        /**
+         * Returns the time that two reads may take. A list may also have to wait for the lists that
+         * run before it.
+         */
         private long readMillis(boolean disturbed) {
             long one = disturbed ? ClientHistoryChecker.MAX_MILLIS : HEALTHY_READ_MILLIS;
             long lists =
@@ -334,7 +340,10 @@ public final class WaitingChecker {
             return clients.stream().filter(other -> other.node == node);
         }
 
-        /** If the owners disagree, any list reads each of its keys. */
+        /**
+         * Returns the cost of one read of the watched key or list. If the owners disagree, every
+         * list has to read each of its keys.
+         */
         private int cost(boolean ownersDisagree) {
             if (!(read instanceof PlanStep.Listing listing)) {
                 return 1;

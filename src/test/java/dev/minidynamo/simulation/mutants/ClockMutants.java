@@ -40,8 +40,8 @@ import java.util.function.Consumer;
 final class ClockMutants {
 
     /**
-     * The mutants that admit late messages need this too, because the horizon would stop their
-     * values.
+     * Builds nodes without a horizon. The mutants that accept late messages need such nodes too,
+     * because the horizon would reject the values in those messages and hide the bug.
      */
     private static final SimNodeFactory WITHOUT_HORIZON =
             new FeatureDisablingNodeFactory(Set.of()).withoutHorizon();

@@ -228,7 +228,7 @@ final class DiskMutants {
                         FaultKind.FULL_RESTART));
     }
 
-    /** A file whose writes fail on a full disk as on a broken one. */
+    /** A file that reports a full disk as an ordinary I/O error, as if the disk were broken. */
     private static final class Unreserved extends ForwardingFile {
 
         Unreserved(DiskFile real) {

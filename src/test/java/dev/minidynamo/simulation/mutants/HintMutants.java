@@ -31,7 +31,6 @@ import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import java.io.IOException;
 import java.util.List;
 
-/** Bugs of hints. */
 final class HintMutants {
 
     private HintMutants() {}

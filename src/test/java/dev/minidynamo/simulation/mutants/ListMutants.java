@@ -135,7 +135,10 @@ final class ListMutants {
                 };
     }
 
-    /** Changes the entries of each page towards those that other owners have listed before. */
+    /**
+     * Changes the entries of each owner's page, depending on the entries that other owners have
+     * already returned for the same request.
+     */
     private static final class AligningTransport implements Transport {
 
         private final Transport real;

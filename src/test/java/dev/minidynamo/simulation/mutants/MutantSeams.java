@@ -80,7 +80,7 @@ final class MutantSeams {
                         change.send(p.remote(), to, request, priority, timeout, onReply)));
     }
 
-    /** Replies to some requests are changed on their way back. */
+    /** Changes the reply to a request on its way back. */
     interface Rewriting {
         Reply rewrite(Request request, Reply reply);
     }
@@ -135,7 +135,9 @@ final class MutantSeams {
                 p.progress());
     }
 
-    /** What a replica does with a request; {@code real} is what it should do. */
+    /**
+     * Replaces what a replica does with a request. {@code parts.real()} is the correct behaviour.
+     */
     interface Replicating {
         void handle(Parts parts, NodeId from, Request request, Consumer<Reply> onReply);
     }
@@ -152,7 +154,10 @@ final class MutantSeams {
         return (options, environment) -> new TamperedReplica(options, environment, change);
     }
 
-    /** A replica that acknowledges such requests before they are durable. */
+    /**
+     * Builds nodes whose replicas acknowledge the requests that {@code which} selects before they
+     * are durable.
+     */
     static SimNodeFactory acknowledgingAtOnce(Predicate<Request> which) {
         return replica((parts, from, request, onReply) -> {
             if (which.test(request)) {

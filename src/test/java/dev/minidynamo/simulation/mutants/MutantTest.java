@@ -35,8 +35,8 @@ class MutantTest {
     private static final int SEEDS = 500;
 
     /**
-     * A search takes these kinds in turn. Carts have mutants of their own, and plans with addresses
-     * take none.
+     * The kinds of seeds that a search tries in turn. Carts are left out because they have their
+     * own mutants, and plans with addresses because they build their own nodes.
      */
     private static final List<SeedKind> KINDS =
             Stream.of(SeedKind.values())
@@ -54,7 +54,10 @@ class MutantTest {
      */
     record Catch(long seed, InvariantViolation violation) {}
 
-    /** Tries the seed that caught the mutant last. If it does not any more, tries all others. */
+    /**
+     * Tries the seed that caught the mutant last time. If that seed no longer catches it, searches
+     * the other seeds.
+     */
     private static Catch find(MutantCatalog.Mutant mutant) {
         Long before = lastCaughtBy().get(mutant.name());
         InvariantViolation again =
@@ -82,7 +85,9 @@ class MutantTest {
         }
     }
 
-    /** Runs seeds on all processors until one breaks a promise; the lowest of those found. */
+    /**
+     * Runs seeds on all processors until one breaks a promise. If several do, returns the lowest.
+     */
     private static Catch hunt(MutantCatalog.Mutant mutant) {
         AtomicReference<Catch> found = new AtomicReference<>(new Catch(Long.MAX_VALUE, null));
         IntStream.range(0, KINDS.size() * SEEDS)
@@ -98,7 +103,10 @@ class MutantTest {
         return found.get();
     }
 
-    /** What breaks with the planted bug, and not without it; null if nothing does. */
+    /**
+     * Returns the violation that a plan shows with the planted bug but not without it, or null if
+     * there is none.
+     */
     private static InvariantViolation violation(MutantCatalog.Mutant mutant, SimulationPlan plan) {
         InvariantViolation found = Simulation.run(plan, mutant.nodeFactory(), false).violation();
         return found != null && Simulation.run(plan).violation() == null ? found : null;

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Bugs of a replica. */
 final class ReplicaMutants {
 
     private ReplicaMutants() {}

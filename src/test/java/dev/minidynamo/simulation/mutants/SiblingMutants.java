@@ -64,7 +64,10 @@ public final class SiblingMutants {
                         MutantSeams.coordinatedBy(ForgettingFailures::new)));
     }
 
-    /** Replicas that get other cells than the coordinator has made for clients' writes. */
+    /**
+     * Builds nodes whose replicas apply {@code change} to the cell of each client's write before
+     * they store it.
+     */
     private static SimNodeFactory written(UnaryOperator<Siblings> change) {
         return MutantSeams.replica((parts, from, request, onReply) -> {
             Request wrong = request;

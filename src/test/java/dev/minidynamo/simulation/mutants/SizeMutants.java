@@ -67,7 +67,10 @@ public final class SizeMutants {
                 o -> PlanQueries.withLimits(o, change.apply(o.coordinator().siblingLimits())));
     }
 
-    /** Has no limit for vectors. Pruning gets no answers while a key has been written lately. */
+    /**
+     * Builds a node without a limit for the length of version vectors. In addition, the reads for
+     * pruning are refused if the key was written within the grace period.
+     */
     private static NodeAssembly neverShortening(NodeOptions options, NodeEnvironment environment) {
         UnaryOperator<Reply> unlessBusy =
                 reply -> {

@@ -9,7 +9,7 @@ import dev.minidynamo.store.ports.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A disk that has no space for some files from when the reserve is given up until it is back. */
+/** A disk that has no space for certain files while the log's reserve of disk space is released. */
 final class WithoutReserve extends ForwardingDisk {
 
     private final String files;

@@ -189,7 +189,10 @@ final class WriteMutants {
      */
     private static final class StampingAgain extends ForwardingCoordinator {
 
-        /** Short enough that the request still ends within the time that I11 allows. */
+        /**
+         * The timeout of the second write. It is short enough that the request still ends within
+         * the time that I11 allows.
+         */
         private static final long AGAIN_MILLIS = 500;
 
         StampingAgain(QuorumCoordinator real, Parts parts) {

@@ -22,7 +22,10 @@ public interface RequestFate {
                                                             new Reply.Failed(
                                                                     Reply.Failure.TIMEOUT, "")));
 
-    /** As in the queue to a real peer, the request gets its header only when it leaves. */
+    /**
+     * Delays a request before it is sent. As in the queue to a real peer, the request gets its
+     * header only when it leaves.
+     */
     static RequestFate queuedFor(long millis) {
         return sender ->
                 (to, request, priority, timeout, onReply) ->

@@ -185,7 +185,10 @@ public final class Story {
         }
     }
 
-    /** Waits until the condition holds, at most for the limit; returns whether it holds. */
+    /**
+     * Waits until the condition holds, but for at most {@code limitMillis}. Returns whether it
+     * holds.
+     */
     public boolean happens(BooleanSupplier condition, long limitMillis) {
         long end = cluster.loop.nowNanos() + limitMillis * 1_000_000;
         boolean[] holds = {true};
@@ -442,7 +445,9 @@ public final class Story {
 
     private void endFor(int node, SimNode.End end, long millis) {
         checked(() -> machine(node).endFor(end, millis));
-        if (startedByHand.get(node)) { // The simulator may still hold it down for an earlier kill.
+        // The node is started explicitly, because the simulator may still keep it down for an
+        // earlier kill.
+        if (startedByHand.get(node)) {
             after(millis, machine(node)::boot);
         }
     }

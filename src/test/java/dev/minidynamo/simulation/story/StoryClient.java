@@ -143,7 +143,10 @@ public final class StoryClient {
         return answer;
     }
 
-    /** Waits while a key has the answer with a tag; null stands for no value. */
+    /**
+     * Waits by long polling until the key's tag differs from {@code tag}. A null tag stands for a
+     * key without a value.
+     */
     public PendingAnswer<ReadOutcome> awaitKey(
             Key key, String tag, long waitMillis, OperationOptions options) {
         return pending(done ->
@@ -164,7 +167,10 @@ public final class StoryClient {
                                                         .andThen(done)))));
     }
 
-    /** Waits while the first hundred keys of a range have this tag. */
+    /**
+     * Waits by long polling until the tag of the first hundred keys of a range differs from {@code
+     * tag}.
+     */
     public PendingAnswer<ListOutcome> awaitList(
             StoryRange range, String tag, long waitMillis, OperationOptions options) {
         return pending(done ->

@@ -25,7 +25,7 @@ import java.util.List;
  */
 public final class StoryCopies {
 
-    /** Long enough for a small write to reach the disk. */
+    /** The time to wait after a small write, so that it reaches the disk. */
     private static final long SYNC_MILLIS = 5;
 
     private final Story story;
@@ -137,7 +137,7 @@ public final class StoryCopies {
         return true;
     }
 
-    /** Waits until {@link #haveConverged}, at most for the limit; returns whether they have. */
+    /** Waits until {@link #haveConverged}, but for at most {@code limitMillis}; returns whether the copies have converged. */
     public boolean convergeWithin(long limitMillis) {
         long end = story.now() + limitMillis;
         do {

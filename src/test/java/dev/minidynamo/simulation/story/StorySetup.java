@@ -28,7 +28,10 @@ import java.util.function.UnaryOperator;
  */
 public final class StorySetup {
 
-    /** Long enough for new nodes to know each other, and to agree on their ring. */
+    /**
+     * The time that {@link #start} waits. It is long enough for new nodes to meet, and to agree on
+     * their ring.
+     */
     static final long START_MILLIS = 6_000;
 
     private static final SimNetwork.Rates RELIABLE_NETWORK =
@@ -79,7 +82,7 @@ public final class StorySetup {
         return this;
     }
 
-    /** Sets how long a leaving node at least stays a member. */
+    /** Sets the minimum time for which a leaving node stays a member. */
     public StorySetup drain(long millis) {
         drainMillis = millis;
         return this;
@@ -127,7 +130,7 @@ public final class StorySetup {
         return stores((_, options) -> change.apply(options));
     }
 
-    /** Changes the options of each node's store by itself, so that nodes can be unequal. */
+    /** Changes the options of each node's store separately, so that nodes can be unequal. */
     public StorySetup stores(BiFunction<Integer, StoreOptions, StoreOptions> change) {
         BiFunction<Integer, StoreOptions, StoreOptions> earlier = store;
         store = (node, options) -> change.apply(node, earlier.apply(node, options));

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
  */
 final class FolderOperator {
 
-    /** Long enough for a refused node to end in between. */
+    /**
+     * How often the operator looks at the nodes. The interval is long enough for a refused node to
+     * end between two looks.
+     */
     private static final long PERIOD_MILLIS = 12_000;
 
     private final SimCluster cluster;
@@ -72,7 +75,8 @@ final class FolderOperator {
     }
 
     /**
-     * A node that has believed a fork while it caught up refuses older values until it restarts.
+     * Whether a node cannot catch up because it has accepted the state of a fork. Such a node
+     * refuses older values until it restarts.
      */
     private boolean isStuckOnAFork(SimNode node) {
         if (node.node() == null || !PlanQueries.mayMislead(cluster.plan)) {

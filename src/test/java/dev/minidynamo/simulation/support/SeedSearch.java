@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class SeedSearch {
 
-    /** Far longer than any seed takes, even on a busy machine. */
+    /** The time limit of one seed. It is far longer than any seed takes, even on a busy machine. */
     private static final Duration MAX_SEED_TIME = Duration.ofMinutes(20);
 
     private static final int SEEDS_PER_REPORT = 500;

@@ -225,7 +225,10 @@ public final class SiblingSimulation implements SimClusterListener {
                 .toList();
     }
 
-    /** If healthy nodes may have believed a fork, a value only has to be in some folder (I14). */
+    /**
+     * Checks the carts at the end of the run. If healthy nodes may have accepted the state of a
+     * fork, a value only has to be in some folder (I14).
+     */
     private void check() {
         List<SimDisk> disks = new ArrayList<>(movedAway);
         cluster.nodes.forEach(node -> disks.add(node.disk()));

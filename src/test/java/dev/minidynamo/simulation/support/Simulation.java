@@ -148,7 +148,9 @@ public final class Simulation {
         outlastHeldMessages();
         awaitHiddenKeyRemoval();
         awaitTombstoneRemoval();
-        converge(); // a value that has expired since may be gone at some of its owners only
+        // A value may have expired in the meantime, and only some of its owners may have removed it
+        // yet.
+        converge();
         monitor.deadlines().checkOrder();
         finalCheck.check();
         serveAgain();

@@ -52,7 +52,10 @@ final class SecondCartSolution extends SecondSolution implements CartNode {
         client.found(values, cart.clock());
     }
 
-    /** Passes on how many nodes have taken part, including this one. */
+    /**
+     * Exchanges a cart with all peers. Then calls {@code then} with the number of nodes that have
+     * taken part, including this one.
+     */
     private void exchange(String key, IntConsumer then) {
         List<String> reached = new ArrayList<>(List.of(me));
         Runnable finished = Scheduler.countdown(N - 1, () -> then.accept(reached.size()));

@@ -39,7 +39,7 @@ final class NotedCluster {
 
     private static final long READ_MILLIS = 1_000;
 
-    /** The time that a replay of the dashboard shows. */
+    /** How far a replay reaches into the past, as in the dashboard. */
     private static final long SHOWN_MICROS = 180_000_000;
 
     final SimCluster cluster;
@@ -205,7 +205,7 @@ final class NotedCluster {
         tell(node, CollectedReplayNotes.State.UP);
     }
 
-    /** Cuts the links between the first nodes and the others. */
+    /** Cuts the links between the nodes 1 to {@code first} and all other nodes. */
     void split(int first) {
         for (int one = 1; one <= first; one++) {
             for (int other = first + 1; other <= cluster.nodes.size(); other++) {
@@ -214,7 +214,10 @@ final class NotedCluster {
         }
     }
 
-    /** Delays the messages of a link, or cuts it for the delay 0, at each end that is running. */
+    /**
+     * Delays the messages of a link or, if {@code delayMillis} is 0, cuts it. The fault is injected
+     * at each of its two nodes that is running.
+     */
     void disturb(int one, int other, int delayMillis) {
         for (SimNode end : List.of(node(one), node(other))) {
             NodeId peer = end == node(one) ? node(other).id : node(one).id;

@@ -35,7 +35,8 @@ class ReplayTest {
         nodes.run(4_000).put(1, "lunch", "pizza").run(2_000);
         nodes.start(2);
         nodes.run(4_000).get(2, "lunch");
-        // Which of the other nodes notices it first depends on when they ask.
+        // Which node is the first to notice that n2 is down depends on the times of their
+        // heartbeats.
         assertThat(nodes.steps(null))
                 .extracting(step -> step.replaceFirst("^n[13] gets", "a node gets"))
                 .containsExactly(
@@ -119,7 +120,10 @@ class ReplayTest {
                 .matches("A client reads cart/ann through n4. n4 answers: .*milk.*bread.*");
     }
 
-    /** If a heartbeat follows the end of the split at once, so does the hint. */
+    /**
+     * If a heartbeat is sent right after the end of the split, the hint is delivered right after it
+     * too. The replay must still show the end of the split first.
+     */
     @Test
     @Tag("slow")
     void aSplitEndsBeforeAHintCrossesIt() {

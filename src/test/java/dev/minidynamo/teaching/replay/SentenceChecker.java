@@ -37,7 +37,7 @@ final class SentenceChecker {
     private final long end;
     private final Map<String, Consumer<Matcher>> forms = new LinkedHashMap<>();
 
-    /** What the last sentences were about. */
+    /** The request that the preceding sentences were about. */
     private ClientRequest request;
 
     private List<ClientRequest> counted = List.of();
@@ -171,7 +171,10 @@ final class SentenceChecker {
                 .toList();
     }
 
-    /** Two writes that share a sync become visible together, and only the later one is seen. */
+    /**
+     * Asserts that one of the cells has the current write. A later write counts too, because two
+     * writes that share a sync become visible together, and only the later one is seen.
+     */
     private void hasWrite(List<String> cells) {
         if (!request.key.startsWith("cart/")) {
             String written = request.value.isEmpty() ? "deleted" : request.value;
@@ -241,7 +244,10 @@ final class SentenceChecker {
         assertThat(soon(node + " copy " + key(what))).contains(value(what));
     }
 
-    /** Two deletes, and two carts with the same values, can differ in their versions alone. */
+    /**
+     * Asserts that a node lacked a value when the step began. Deletes and carts are not checked,
+     * because two of them can look equal and differ only in their versions.
+     */
     private void lacks(String node, String what) {
         if (!value(what).equals("deleted") && !key(what).startsWith("cart/")) {
             assertThat(truth.values(node + " copy " + key(what), begin, begin))

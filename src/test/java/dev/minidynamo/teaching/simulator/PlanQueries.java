@@ -50,7 +50,7 @@ public final class PlanQueries {
         return faults(plan).anyMatch(fault -> fault.kind() == kind && fault.node() == node.index);
     }
 
-    /** Whether a node gets an old folder that looks like the one after a crash. */
+    /** Whether a node gets an old folder that it cannot tell from its own folder after a crash. */
     public static boolean restoresSnapshot(SimulationPlan plan, SimNode node) {
         return SNAPSHOTS.stream().anyMatch(kind -> has(plan, kind, node));
     }
@@ -89,7 +89,10 @@ public final class PlanQueries {
                         && killedAt.containsValue((long) plan.spec().nodes()));
     }
 
-    /** Whether healthy nodes may believe a fork: it has half of the members, or nodes join. */
+    /**
+     * Whether healthy nodes may accept the state of a fork. This can happen if at least half of the
+     * members get folders from the fork, or if nodes join.
+     */
     public static boolean mayMislead(SimulationPlan plan) {
         long forked = faults(plan).filter(fault -> fault.kind() == FaultKind.FORKED_FOLDER).count();
         return forked > 0 && (plan.spec().spares() > 0 || 2 * forked >= plan.spec().nodes());

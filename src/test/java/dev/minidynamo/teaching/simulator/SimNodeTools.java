@@ -48,8 +48,8 @@ public final class SimNodeTools {
     }
 
     /**
-     * Runs {@code then} once the process has run for so long, and its logs' workers have ended all
-     * that they had to do by then.
+     * Runs {@code then} after the process has run for {@code millis}, once the workers of its logs
+     * have finished all jobs that they had at that time.
      */
     public static void afterJobsOf(SimNode node, long millis, Runnable then) {
         SimLoop loop = node.cluster.loop;
@@ -131,8 +131,9 @@ public final class SimNodeTools {
     }
 
     /**
-     * Searches from the end, because the bytes are mostly new. Horspool's skips pay off, because
-     * the invariants search after each write, and a segment ends with many zeros.
+     * Whether a file contains these bytes. The search begins at the end, because the bytes were
+     * usually written recently. It uses Horspool's algorithm for speed, because the invariants
+     * search after each write, and a segment ends with many zeros.
      */
     private static boolean durablyHolds(byte[] file, byte[] bytes) {
         int[] skips = new int[256];

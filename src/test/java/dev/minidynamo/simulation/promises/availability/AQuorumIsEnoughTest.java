@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** P3. A request succeeds if as many healthy nodes as its quorum can be reached. */
+/** P3. A request succeeds if its coordinator can reach enough healthy nodes for the quorum. */
 @Execution(ExecutionMode.CONCURRENT)
 class AQuorumIsEnoughTest {
 

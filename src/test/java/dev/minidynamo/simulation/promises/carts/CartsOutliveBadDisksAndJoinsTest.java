@@ -65,12 +65,16 @@ class CartsOutliveBadDisksAndJoinsTest {
                 .toList();
     }
 
-    /** The damage is found only when n2's copy arrives. */
+    /**
+     * The record of the cart at n1 is damaged. n1 notices the damage only when the copy of n2
+     * arrives.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aDamagedRecordIsNoReasonToForgetWhatOthersHold(boolean damaged) {
         story = Story.ofNodes(3).start();
-        story.killFor(N2, seconds(12)); // its hints get too old
+        // n2 stays down for so long that the hints for it expire.
+        story.killFor(N2, seconds(12));
         story.waitFor(seconds(3));
         story.put(N1, cart, "milk", w(2));
         story.waitFor(seconds(8.5));
@@ -180,7 +184,7 @@ class CartsOutliveBadDisksAndJoinsTest {
         assertThat(held(N2).shownAt(0)).extracting(Cell.Live::valueBytes).containsExactly(bytes, 5);
     }
 
-    /** The ring change does not even move the cart. */
+    /** The cart has the same owners before and after the join. */
     @Test
     void aValueThatWasReplacedAfterAJoinDoesNotComeBack() {
         story = Story.ofNodes(4).spares(1).start();

@@ -43,7 +43,7 @@ class CartsStayWritableTest {
 
     /**
      * One client keeps reading and replacing a cart. Between two of its writes, the coordinator
-     * assigns versions for so many other carts that it forgets this one. So each write begins a new
+     * assigns versions for so many other carts that it forgets this cart. So each write begins a new
      * chain of dots, which adds an entry to the version vector.
      */
     @Test
@@ -81,7 +81,7 @@ class CartsStayWritableTest {
 
     /**
      * Four nodes are split two against two. A client adds values that expire at once, so the cart
-     * never has more than three. The expired ones must not fill the fallback's hint.
+     * never has more than three. The expired values must not fill the fallback's hint.
      */
     @Test
     void aNearlyEmptyCartTakesWrites() {
@@ -114,8 +114,9 @@ class CartsStayWritableTest {
     }
 
     /**
-     * In a split, a coordinator sends as many hints as fill a cart. They are delivered and merged,
-     * so they must not count in the next split.
+     * During a network split, a coordinator sends so many hints that they fill a cart. After the
+     * split, the hints are delivered and a client merges their values. They must then no longer
+     * count toward the limit in the next split.
      */
     @Test
     @Tag("slow")

@@ -48,7 +48,10 @@ class HintsDoNotOverfillACartTest {
         return story.getCart(order.getFirst(), cart, r(2));
     }
 
-    /** The owners' refusals take longer than a coordinator waits before it asks fallbacks. */
+    /**
+     * The owners refuse writes to the full cart, but their refusals arrive so late that the
+     * coordinator has already asked the fallbacks.
+     */
     @Test
     void aFullCartStopsGrowing() {
         for (int owner : owners) {
@@ -62,7 +65,10 @@ class HintsDoNotOverfillACartTest {
         assertThat(heldAfterTheHeal().values()).hasSize(100);
     }
 
-    /** The other fallback reaches the owners, so its hints never fill up. */
+    /**
+     * The coordinator is a fallback that is cut off from the owners. The other fallback still
+     * delivers its hints to the owners, so its hints never reach the limit of a cart.
+     */
     @ParameterizedTest(name = "values of {0} bytes")
     @CsvSource({"5, 100", "1000, 10"})
     void aCoordinatorThatReachesNoOwnerAddsOneFullCartAtMost(int bytes, int fitting) {

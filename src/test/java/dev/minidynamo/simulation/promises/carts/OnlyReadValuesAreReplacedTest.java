@@ -154,7 +154,8 @@ class OnlyReadValuesAreReplacedTest {
                 story.clientOf(i % 3).put(cart, value, w(2));
             }
             story.waitFor(seconds(2));
-            // A write that a full cart has refused leaves a chain that is not continued either.
+            // The bound grows with each round, because a write that a full cart has refused also
+            // leaves a chain of dots that is never continued.
             assertThat(context(N1).seen()).hasSizeLessThanOrEqualTo(200 + 50 * round);
             story.put(N2, cart, "merged", w(2).withContext(context(N1)));
             story.killFor(round % 3, millis(100));
@@ -249,8 +250,9 @@ class OnlyReadValuesAreReplacedTest {
     }
 
     /**
-     * The exception of P14. In a full cart, a write replaces equal values, even if it fails. They
-     * are lost if the client repeats it with another value.
+     * Tests the exception of P14. In a full cart, a write replaces the values that are equal to its
+     * own, even if the write fails. Those values are lost if the client repeats the write with
+     * another value.
      */
     @ParameterizedTest(name = "milk was acknowledged {0} times")
     @CsvSource({"99, milk tea", "100, tea"})
@@ -295,7 +297,8 @@ class OnlyReadValuesAreReplacedTest {
         story.onRequest((from, to, request) -> {
             if (from == first
                     && fallbacks.contains(to)
-                    && request instanceof Request.Read) { // two late messages
+                    // Delays the read that is sent to each of the two fallbacks.
+                    && request instanceof Request.Read) {
                 story.delayNextMessage(first, to, millis(700));
                 passes.add(story.now());
             }
@@ -305,9 +308,11 @@ class OnlyReadValuesAreReplacedTest {
         story.put(fallbacks.getFirst(), cart, "milk", w(2));
         story.waitFor(seconds(2));
         story.put(first, cart, "bread", w(2));
-        story.waitFor(seconds(16)); // quiet for long enough
+        // The cart gets no writes for so long that its vector may be pruned.
+        story.waitFor(seconds(16));
 
-        // The hints wait, as they do behind many others, until the next pass begins.
+        // The hints are held back until the next pass of pruning begins, as if they waited behind
+        // many other hints.
         fallbacks.forEach(story::pauseHints);
         story.healNetwork();
         story.waitUntil(() -> !passes.isEmpty(), seconds(10));
@@ -356,7 +361,7 @@ class OnlyReadValuesAreReplacedTest {
                         Siblings.class, held -> assertThat(held.values()).hasSize(left));
     }
 
-    /** The clock of a node that is a day ahead of all others. */
+    /** Returns a source of versions for a node whose clock is a day ahead of all other clocks. */
     private static VersionSource inADay(VersionSource real, boolean knowsMajority) {
         Clock clock =
                 new Clock() {

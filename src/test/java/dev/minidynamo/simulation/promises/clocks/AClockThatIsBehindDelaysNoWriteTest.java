@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class AClockThatIsBehindDelaysNoWriteTest {
 
-    /** The first case is the control. */
+    /** The first case has a correct clock, for comparison. */
     @ParameterizedTest(name = "{0} s behind, a sync takes {1} ms")
     @CsvSource({"0, 100", "5, 1", "5, 20", "5, 100"})
     void writesDoNotWaitForTheClockFile(int secondsBehind, int syncMillis) {

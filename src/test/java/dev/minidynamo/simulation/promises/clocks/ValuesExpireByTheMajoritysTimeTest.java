@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Values expire by the majority's time, at a node whose own clock is wrong too. */
+/**
+ * Values expire by the time of the majority of the clocks, even at a node whose own clock is wrong.
+ */
 class ValuesExpireByTheMajoritysTimeTest {
 
     private static final int WRONG = N2;
@@ -79,7 +81,8 @@ class ValuesExpireByTheMajoritysTimeTest {
             }
             assertThat(list(node)).isEmpty();
         }
-        story.waitFor(seconds(1)); // The count changes once a second.
+        // A node updates its count of live values only once a second.
+        story.waitFor(seconds(1));
         assertThat(List.of(count(N1), count(N2), count(N3))).containsOnly(0L);
     }
 

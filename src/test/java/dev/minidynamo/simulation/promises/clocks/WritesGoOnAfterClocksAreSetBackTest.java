@@ -45,7 +45,10 @@ class WritesGoOnAfterClocksAreSetBackTest {
         return ((WriteOutcome.Written) outcome).version();
     }
 
-    /** Every node takes writes, and all read what was written last. */
+    /**
+     * Asserts that each node accepts writes, and that all nodes then read the value that was
+     * written last.
+     */
     private static void isWritableEverywhere(Story story, Key key) {
         for (int at = 0; at < story.nodes().size(); at++) {
             for (QuorumMode mode : QuorumMode.values()) {
@@ -115,7 +118,8 @@ class WritesGoOnAfterClocksAreSetBackTest {
     }
 
     /**
-     * Three nodes that have written while they were a year ahead, and have the right time again.
+     * Returns three nodes that have stored a write while their clocks were a year ahead. Their
+     * clocks are now correct again.
      */
     private static Story afterAYearAhead() {
         Story story = Story.ofNodes(3).notStarted();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * n4 has told the leader which release it runs when it agreed to join, and dies as the ring
- * changes.
+ * n4 dies while the ring changes to include it. When it agreed to join, it had already told the
+ * leader of the change which release it runs.
  */
 @DisplayName("P18: a newcomer that dies during its join blocks no conditional write")
 class ADeadNewcomerBlocksNoConditionTest {

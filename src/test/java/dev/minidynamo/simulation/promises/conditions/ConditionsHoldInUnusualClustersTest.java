@@ -96,7 +96,10 @@ class ConditionsHoldInUnusualClustersTest {
                 : RequestFate.SENT;
     }
 
-    /** Leaves Ann's decided cell on n1 alone. Bob, who does not hear n1 first, must still lose. */
+    /**
+     * Lets Ann's write be decided, but its value reaches the store of n1 only. Bob's write must
+     * still fail, although n1 answers him late.
+     */
     private void assertThatOnlyAnnWins(int w, Runnable meanwhile) {
         WriteCondition free = matching(story.put(N1, SEAT, "free", w(3, STRICT)).version());
         story.pauseHints(N1);

@@ -48,7 +48,10 @@ final class ContendedKey {
     static final Predicate<Request> CLEARS = stores(PROPOSAL.of(SEAT), cell -> !cell.hasValue());
     static final Predicate<Request> STORES_KEY = stores(SEAT, _ -> true);
 
-    /** Long enough for two other writers to lose patience with a stopped one. */
+    /**
+     * The options of a write. Its timeout is so long that two other writers can each stop waiting
+     * for a stopped writer, and still finish.
+     */
     private static final OperationOptions PATIENT = OperationOptions.of(2, STRICT, seconds(4));
 
     final Story story;
@@ -101,7 +104,10 @@ final class ContendedKey {
                         hold -> hold.queued.add(() -> sendOrHold(from, to, request, send)), send);
     }
 
-    /** Writes the key without a condition, and returns the condition that it is unchanged. */
+    /**
+     * Writes the key without a condition, and returns the condition that the key has not changed
+     * since this write.
+     */
     WriteCondition put(ValueToWrite value) {
         return matching(story.put(owners.getFirst(), SEAT, value, w(3, STRICT)).version());
     }
@@ -156,7 +162,10 @@ final class ContendedKey {
             return new Hold(node, receivers, requests);
         }
 
-        /** Lets the other two owners form the quorum of each read. */
+        /**
+         * Holds this writer's reads to one owner, so that the other two owners form the quorum of
+         * each read.
+         */
         Hold doesNotHear(int owner) {
             return hold(Request.Read.class::isInstance, List.of(owner));
         }
@@ -170,13 +179,13 @@ final class ContendedKey {
             continueUntil(step);
         }
 
-        /** Stops when the owners have the ballot, but the writer has not read the proposal. */
+        /** Begins a write, and stops it when the owners have the ballot, but the writer has not read the proposal. */
         void storeBallot(WriteCondition condition) {
             beginAndStopBefore(STORES_BALLOT, condition);
             continueUntil(READS_PROPOSAL);
         }
 
-        /** Stops when the owners have the proposal, but the writer has not checked its ballot. */
+        /** Begins a write, and stops it when the owners have the proposal, but the writer has not checked its ballot. */
         void propose(WriteCondition condition) {
             beginAndStopBefore(PROPOSES, condition);
             continueUntil(READS_BALLOT);

@@ -93,7 +93,10 @@ class ContentionIsBoundedTest {
         assertThat(incrementsOf(30)).isGreaterThanOrEqualTo(alone / 2);
     }
 
-    /** A write takes a large part of its timeout, so impatient writers would interrupt each one. */
+    /**
+     * On this cluster, a write takes a large part of its timeout. If the other writers did not wait
+     * long enough, they would interrupt every write.
+     */
     @ParameterizedTest
     @CsvSource({"50, 0", "0, 100"})
     @Tag("slow")

@@ -61,7 +61,10 @@ class DistantWritersDoNotStarveTest {
         return outcome.getClass().getSimpleName();
     }
 
-    /** With 80 ms, a write takes 1.4 s. The others wait for it for half of their own timeout. */
+    /**
+     * With a delay of 80 ms, a write of the distant node takes 1.4 s. The other writers wait for
+     * that write for up to half of their own timeout.
+     */
     @ParameterizedTest
     @CsvSource({"50, 2", "80, 5"})
     void aNodeKeepsItsTurnIfTheTimeoutsOfAllWritersAllowForItsWrite(

@@ -59,7 +59,10 @@ class HiddenKeysGoTest {
                 story.clientOf(N1).writeIf(key, value, ABSENT, QUORUM), seconds(2));
     }
 
-    /** Leaves a proposal for each key on all nodes, as a coordinator does that dies then. */
+    /**
+     * Leaves a proposal for each key on all nodes, as if the coordinator had died right after
+     * sending it.
+     */
     private void abandonProposals(List<Key> keys, WriteCondition condition) {
         story.decideFates((_, request) ->
                 request instanceof Request.Write write && HiddenKey.roleOf(write.key()) == PROPOSAL
@@ -129,7 +132,10 @@ class HiddenKeysGoTest {
         assertThat(keys(0, 60)).noneMatch(key -> story.holds(N1, key));
     }
 
-    /** Starts nodes that remove dead entries only early, when they need the space. */
+    /**
+     * Starts nodes with little memory or little disk space, as {@code scarce} says. Their grace
+     * period is so long that they remove dead entries only when they need the space.
+     */
     private void startSmallNodes(String scarce) {
         story =
                 Story.ofNodes(3)
@@ -219,7 +225,10 @@ class HiddenKeysGoTest {
         awaitNoHiddenKeys(3 * GRACE);
     }
 
-    /** The proposals cannot be finished without space, and keep the expired values meanwhile. */
+    /**
+     * The proposals cannot be settled while the disks are full, and an expired value is not removed
+     * while its key has a proposal.
+     */
     @Test
     @Tag("slow")
     void deletesFreeFullDisksIfEachExpiredValueHasAProposal() {

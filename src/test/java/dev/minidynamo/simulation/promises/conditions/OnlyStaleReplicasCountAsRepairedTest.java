@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** The counter behind the event "repaired 1 stale replica", and behind its metric. */
+/**
+ * Tests the counter of read repairs, from which the event "repaired 1 stale replica" and its metric
+ * are derived.
+ */
 class OnlyStaleReplicasCountAsRepairedTest {
 
     private static long repairs(Story story) {

@@ -57,7 +57,10 @@ class ATemporaryNodeLeavesNoTraceTest {
         return story.machine(N1).last().ring().members();
     }
 
-    /** Returns what the dashboard remembers of the ring before the join. */
+    /**
+     * Lets a node join, and returns what the dashboard remembers about the previous ring: its
+     * number of changes, or null if its members did not come from {@code nodes.json}.
+     */
     private Long join(int node) {
         Long temporarySince = ring().membersFromFile() ? ring().changes() : null;
         story.startNewcomer(node);

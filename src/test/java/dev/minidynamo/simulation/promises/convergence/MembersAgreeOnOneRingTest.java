@@ -102,7 +102,8 @@ class MembersAgreeOnOneRingTest {
         story.beginRingChange(N1, removingDead(N4, N5));
         killOnceWritten(3, seconds(30));
         story.waitUntil(() -> story.isSettled(N2, N3, N4, N5), seconds(10));
-        story.killFor(N2, millis(100)); // The next leader forgets what it agreed to.
+        // n2 leads the next change. The restart makes it forget the change that it has agreed to.
+        story.killFor(N2, millis(100));
         story.waitFor(seconds(5));
         story.changeRing(N2, removingDead(N1));
         story.waitFor(seconds(30));

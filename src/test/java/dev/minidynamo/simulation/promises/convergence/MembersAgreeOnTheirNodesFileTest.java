@@ -140,7 +140,8 @@ class MembersAgreeOnTheirNodesFileTest {
         story.waitUntil(() -> config(N1).n() == 2, seconds(20));
         assertThat(config(N1).r()).isEqualTo(1);
         assertThat(isStrict(N1, 1)).isTrue();
-        // n3 may hold what the two owners of the key have yet to get.
+        // Strict writes are refused for a while, because n3 may hold data that the two owners of
+        // the key have not received yet.
         story.waitUntil(this::takesStrictWrites, seconds(20));
     }
 
@@ -149,8 +150,8 @@ class MembersAgreeOnTheirNodesFileTest {
     }
 
     /**
-     * New r and w apply once every member that the file lists has them, even if the leader of
-     * changes has joined without a file.
+     * A new r and w apply once every member that the file lists has them. This holds even if the
+     * node that leads changes of the ring has joined at runtime and is not in the file.
      */
     @Test
     @Tag("slow")

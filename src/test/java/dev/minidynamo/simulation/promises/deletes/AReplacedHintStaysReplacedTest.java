@@ -26,14 +26,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 
 /**
- * P7 with sync=interval. A tombstone replaces an older hint just before its removal. The node
- * confirms the removal only when this is synced, because a power loss would bring the hint back.
+ * P7 with sync=interval. A tombstone replaces an older hint just before the tombstone is removed.
+ * The node confirms the removal only after it has synced the replacement, because a power loss
+ * would otherwise bring the old hint back.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class AReplacedHintStaysReplacedTest {
 
-    /** The first case is the control. The seed lets the power loss take the unsynced record. */
+    /**
+     * The first case syncs each write, for comparison. The seed is chosen so that the power loss
+     * destroys the unsynced record.
+     */
     @ParameterizedTest(name = "interval {0} ms, seed {1}")
     @CsvSource({"0, 3", "1000, 3"})
     void aPowerLossAfterTheRemovalBringsNoValueBack(int intervalMillis, int seed) {
@@ -54,7 +58,8 @@ class AReplacedHintStaysReplacedTest {
         int second = order.get(1);
         int third = order.get(2);
         int fallback = order.get(3);
-        // The passes of two owners follow each other closely, as after a common start.
+        // These restarts make the passes of two owners' reapers follow each other closely, as they
+        // do after a common start.
         story.killFor(first, 500);
         story.killFor(second, 700);
         story.waitFor(seconds(10));
@@ -67,7 +72,8 @@ class AReplacedHintStaysReplacedTest {
         story.waitFor(seconds(10));
         story.delete(first, milk, w(3));
         story.decideFates(
-                (_, request) -> // stands for a target that is full, or a long queue
+                // Losing the hints imitates a target that is full, or a long queue of hints.
+                (_, request) ->
                 request instanceof Request.Write write && write.cause() == Request.Cause.HINT
                                 ? RequestFate.LOST
                                 : RequestFate.SENT);

@@ -114,8 +114,9 @@ class BackupsBringNoValueBackTest {
     }
 
     /**
-     * All nodes are upgraded, and some of them start with empty folders. They know nothing of the
-     * removals of the older release, so the other nodes have to cover these, however few they are.
+     * All nodes are upgraded, and some of them start with empty folders. The empty nodes know
+     * nothing of the tombstones that the older release has removed. So the nodes that kept their
+     * folders have to account for those removals, even if they are a minority.
      */
     @ParameterizedTest(name = "{0} of 3 nodes start empty")
     @ValueSource(ints = {0, 1, 2})

@@ -168,7 +168,10 @@ class EarlyRemovalIsSafeTest {
         story.waitUntil(this::allAreEmpty, minutes(1));
     }
 
-    /** With the small values, the records of all removals are several times the reserve. */
+    /**
+     * With the small values, the records of all removals need several times as much space as the
+     * disk has in reserve.
+     */
     @ParameterizedTest
     @ValueSource(ints = {60, 1_000})
     @Tag("slow")
@@ -216,8 +219,9 @@ class EarlyRemovalIsSafeTest {
     }
 
     /**
-     * Deletes a key while its write is under way. Either the write to the last owner is late, or
-     * this write and its first hint are lost, and the second hint is late.
+     * Deletes a key while a put of it is still under way. If {@code lateHint} is false, the put's
+     * message to the last owner is late. Otherwise, that message and the hint to the first fallback
+     * are lost, and the hint to the second fallback is late.
      */
     private void deleteDuringAWrite(boolean lateHint) {
         start(5);

@@ -80,8 +80,9 @@ class LateMessagesBringNoValueBackTest {
     }
 
     /**
-     * A hint moves while the reaper asks all nodes. Its target no longer owns the key, and confirms
-     * before the hint arrives. The fallback confirms after it has delivered the hint.
+     * A hint is delivered while the reaper asks all nodes to confirm a removal. The hint's target
+     * no longer owns the key, and confirms before the hint arrives. The fallback confirms after it
+     * has delivered the hint.
      */
     @ParameterizedTest(name = "the target is down for {0} ms")
     @ValueSource(ints = {4_000, 5_000, 6_000})
@@ -112,7 +113,8 @@ class LateMessagesBringNoValueBackTest {
         story.delete(first, key, w(3));
         story.waitFor(GRACE + seconds(5));
 
-        // The hint waits, as it does behind many others, until the next pass begins.
+        // The hint is held back until the reaper's next pass begins, as if it waited behind many
+        // other hints.
         story.pauseHints(fallback);
         story.reconnect(fallback, target);
         story.waitFor(seconds(2));

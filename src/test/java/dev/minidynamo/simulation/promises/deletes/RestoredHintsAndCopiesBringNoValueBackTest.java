@@ -33,7 +33,7 @@ class RestoredHintsAndCopiesBringNoValueBackTest {
 
     private final Story story = Story.ofNodes(4).spares(2).start();
 
-    /** Copies the disk of a node now, and brings the copy back when the time is over. */
+    /** Copies the disk of a node now, and restores that copy after {@link #BACKUP_MILLIS}. */
     private void backUp(int node) {
         story.snapshotNowAndRestoreAfter(node, BACKUP_MILLIS);
     }

@@ -46,7 +46,10 @@ class RestoresDropOnlyDeletedValuesTest {
     private Story story;
     private int deletes;
 
-    /** Starts a cluster with old values, which removes some tombstones in each pass. */
+    /**
+     * Starts a cluster and writes the values that must be kept. Then keeps deleting other keys, so
+     * that each pass of the reaper removes some tombstones.
+     */
     private void start(int nodes) {
         story = Story.ofNodes(nodes).start();
         KEPT.forEach(key -> put(N1, key));

@@ -38,7 +38,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** P1. One node gets a folder from a copy of the cluster that has run by itself. */
+/**
+ * P1. One node gets a folder from a fork, which is a copy of the cluster that has run separately.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class AForkedFolderErasesNothingTest {
 
@@ -67,7 +69,8 @@ class AForkedFolderErasesNothingTest {
         first.waitFor(seconds(20));
 
         assertThat(first.get(N2, KEY, r(2, STRICT))).isFound();
-        first.restartWithEmptyDisk(N1); // The operator follows the advice.
+        // The operator replaces the forked folder with an empty one, as the nodes advise.
+        first.restartWithEmptyDisk(N1);
         first.waitFor(seconds(10));
         assertThat(first.get(N2, KEY, r(3, STRICT))).isFound();
     }
@@ -176,7 +179,7 @@ class AForkedFolderErasesNothingTest {
             assertThat(LATER).allMatch(key -> exists(real, key, 2));
         }
 
-        // The operator follows the advice.
+        // The operator replaces the forked folder with an empty one, as the nodes advise.
         real.restartWithEmptyDisk(N1);
         real.waitFor(seconds(30));
         assertThat(real.isSettled()).isTrue();

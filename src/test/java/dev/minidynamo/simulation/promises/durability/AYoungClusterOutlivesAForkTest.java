@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /**
- * P1. The cluster is younger than the grace. Its last node still runs its first process; the others
- * have restarted once. The operator looks at a backup by starting it, and later restores n1 from
- * it.
+ * P1. The cluster is younger than the grace period. Its last node has never restarted, and the
+ * other nodes have restarted once. The operator inspects a backup by starting it as a separate
+ * cluster, and later restores n1 from that cluster.
  */
 @Tag("slow")
 class AYoungClusterOutlivesAForkTest {
@@ -38,7 +38,8 @@ class AYoungClusterOutlivesAForkTest {
         keys(0, 20).forEach(key -> put(real, key));
         real.waitFor(seconds(1));
         Story copy = startCopy(real, backup(real, nodes));
-        copy.waitFor(seconds(20)); // Nobody writes to it.
+        // No client writes to the copy.
+        copy.waitFor(seconds(20));
         for (int i = 0; i < nodes - 1; i++) {
             real.restart(i);
             real.waitFor(seconds(8));
@@ -58,7 +59,8 @@ class AYoungClusterOutlivesAForkTest {
     @Test
     void fiveNodesTheHealthyNodeDoesNotEnd() {
         Story real = afterTheSlip(5);
-        empty(real, N1); // The operator follows the advice.
+        // The operator replaces the forked folder with an empty one, as the nodes advise.
+        empty(real, N1);
         List<String> all = real.reasonsToEnd();
         empty(real, N5);
         assertThat(all).noneMatch(reason -> reason.startsWith("n5"));
@@ -80,7 +82,8 @@ class AYoungClusterOutlivesAForkTest {
                         .filter(key -> real.tryPut(N4, key, w(2)) instanceof WriteOutcome.Written)
                         .toList();
         real.waitFor(seconds(5));
-        empty(real, N1, N4); // The operator empties one folder more than the advice names.
+        // The nodes advise replacing one folder, but the operator replaces two with empty ones.
+        empty(real, N1, N4);
         assertThat(acknowledged).isNotEmpty();
         assertThat(missing(real, N2, acknowledged).size()).as("lost writes").isZero();
     }

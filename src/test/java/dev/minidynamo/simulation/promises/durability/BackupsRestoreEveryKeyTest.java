@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 
 /**
- * P1. All disks are lost, and the nodes come up empty. "Restore one node" is applied to each in
- * turn.
+ * P1. All disks are lost, and the nodes start empty. The operator then applies the manual's
+ * procedure "Restore one node" to one node after the other.
  */
 @Tag("slow")
 class BackupsRestoreEveryKeyTest {
@@ -44,8 +44,9 @@ class BackupsRestoreEveryKeyTest {
         for (int node : story.nodes()) {
             story.restore(node, backup.get(node));
             if (restarts && node == 0) {
-                story.waitFor(seconds(2.5)); // before the first pass of the reaper, in production a
-                // minute
+                // The node restarts before the first pass of its reaper, which in production comes
+                // after a minute.
+                story.waitFor(seconds(2.5));
                 story.restart(node);
             }
             story.waitFor(seconds(20));

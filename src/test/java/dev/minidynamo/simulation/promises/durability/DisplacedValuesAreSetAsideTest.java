@@ -39,7 +39,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** P1. n2 and n3 get the folders of a copy that has run by itself, so n1 believes them. */
+/**
+ * P1. n2 and n3 get their folders from a fork, which is a copy of the cluster that has run
+ * separately. They are the majority, so n1 accepts their state.
+ */
 class DisplacedValuesAreSetAsideTest {
 
     private static final List<Key> LATER = keys(100, 120);

@@ -13,7 +13,10 @@ import dev.minidynamo.teaching.simulator.FolderCopy;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The steps that the tests of backups and of folders of another history share. */
+/**
+ * The steps that the tests of backups and of forks share. A fork is a copy of a cluster that has
+ * run separately.
+ */
 final class ForkSteps {
 
     private ForkSteps() {}

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
-/** P1. A write that only hints hold is as safe as any other. */
+/** P1. A write that is stored only in hints is as safe as any other write. */
 @Execution(ExecutionMode.CONCURRENT)
 class HintedWritesAreKeptTest {
 

@@ -67,7 +67,8 @@ class NewcomersDoNotSideWithAForkTest {
     @Test
     void twoNodesJoinByAFile() {
         giveToN1(forkedFolder());
-        real.restartAllWithMembers(N1, N2, N3, N4, N5); // --nodes=5
+        // This is what a restart with --nodes=5 does.
+        real.restartAllWithMembers(N1, N2, N3, N4, N5);
         real.waitFor(seconds(90));
         assertThat(missing(real, N2, LATER).size()).as("lost writes").isZero();
     }
@@ -75,7 +76,8 @@ class NewcomersDoNotSideWithAForkTest {
     @Test
     void twoNodesJoinOneAfterTheOther() {
         giveToN1(forkedFolder());
-        real.killFor(N2, millis(100)); // One command runs the whole cluster.
+        // n2 and n3 restart too, as they do if one command runs the whole cluster.
+        real.killFor(N2, millis(100));
         real.killFor(N3, millis(100));
         real.waitFor(seconds(20));
         real.moveToMembers(N1, N2, N3, N4, N5);

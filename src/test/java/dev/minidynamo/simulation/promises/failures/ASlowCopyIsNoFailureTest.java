@@ -28,7 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * P10. A node that copies large values finishes no partition for a long time, but has no problem.
+ * P10. A node that copies large values may finish no partition for a long time. It must not report
+ * this as a problem.
  */
 @Tag("slow")
 class ASlowCopyIsNoFailureTest {
@@ -37,7 +38,10 @@ class ASlowCopyIsNoFailureTest {
 
     private final Story story = Story.ofNodes(3).spares(1).start();
 
-    /** Writes keys of one partition, whose owners with four members are as asked. */
+    /**
+     * Writes keys that all belong to one partition. {@code ownedByN4} says whether n4 owns that
+     * partition in a ring of four members.
+     */
     private void write(boolean ownedByN4) {
         Ring ofFour = story.ringOf(N1, N2, N3, N4);
         int partition =
@@ -161,7 +165,10 @@ class ASlowCopyIsNoFailureTest {
                         });
     }
 
-    /** The leaving member is removed once the others have copied, and they object until then. */
+    /**
+     * The leaving member is removed only after the other nodes have copied its data. Until then,
+     * they object to the removal.
+     */
     @Test
     void aChangeOfTheRingThatWaitsForASlowCopyReportsNothing() {
         story.moveToMembers(N1, N2, N3, N4);

@@ -42,7 +42,10 @@ class AFullOwnerMakesNobodyWaitInVainTest {
         story.waitFor(seconds(5));
     }
 
-    /** Without fallbacks, each acknowledged write is on one of any two owners, full or not. */
+    /**
+     * A cluster of three has no fallbacks, so two owners store each acknowledged write. Any two
+     * owners therefore include one that has the write, even if one of them is full.
+     */
     @Test
     void inAClusterOfThreeAnyTwoOwnersDecide() {
         Story story = Story.ofNodes(3).start();

@@ -31,14 +31,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * P9. More than N equal nodes fill up. One owner and a hint acknowledge a write that two full
- * owners refuse. These two lack it for as long as they are full.
+ * P9. A cluster has more than N nodes of equal size, and they fill up. Two full owners refuse a
+ * write, but the third owner and a fallback acknowledge it. The two full owners lack the write for
+ * as long as they are full.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class FullOwnersHideNoWriteTest {
 
-    /** Three nodes are the control. */
+    /** The case with three nodes has no fallbacks, and is there for comparison. */
     @ParameterizedTest(name = "{0} nodes")
     @ValueSource(ints = {3, 4, 5})
     void acknowledgedKeysAreFoundAndListed(int nodes) {

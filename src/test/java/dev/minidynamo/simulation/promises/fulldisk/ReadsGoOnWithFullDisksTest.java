@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * P9. The disk that three nodes share is full, and the last refused write has reached only one of
- * them. Then the machine is off.
+ * P9. Three nodes share a disk that is full, and the last refused write has reached only one of
+ * them. Then their machine is switched off for a while.
  */
 class ReadsGoOnWithFullDisksTest {
 

@@ -58,7 +58,10 @@ class UpgradeOfFullNodesTest {
         assertThat(SpaceSteps.fill(story, "next/", 300, bytes(200))).isEqualTo(300);
     }
 
-    /** The oldest segment is all live, and the old reserve cannot hold its copy. */
+    /**
+     * The oldest segment contains only live records. Compacting it needs a copy of all of them,
+     * which does not fit into the reserve of the older release.
+     */
     @Test
     void aDiskThatCannotCompactSaysHowMuchSpaceItNeeds() {
         fillAndUpgrade(140);

@@ -47,7 +47,10 @@ class ExportsFollowAMovingDeleteTest {
         story.waitFor(millis(100));
     }
 
-    /** No handover arrives, and the fallback gets one kind of request late. */
+    /**
+     * Drops all copies that a former owner hands over, and delays the requests of one kind to the
+     * fallback.
+     */
     private void delay(Class<? extends Request> kind) {
         story.decideFates((to, request) -> {
             if (request instanceof Request.Write copy

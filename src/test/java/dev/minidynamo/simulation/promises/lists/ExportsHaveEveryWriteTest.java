@@ -51,7 +51,10 @@ class ExportsHaveEveryWriteTest {
     private final List<Integer> fallbacks = order.subList(3, 5);
     private final int coordinator = owners.getFirst();
 
-    /** Lets only hints acknowledge a write. They still wait when the owners are back. */
+    /**
+     * Runs a write while all owners are down, so that only hints store it. The hints are still
+     * undelivered when the owners are back.
+     */
     private void whileAllOwnersAreDown(IntConsumer write) {
         fallbacks.forEach(story::pauseHints);
         owners.forEach(owner -> story.killFor(owner, seconds(4)));
@@ -127,7 +130,7 @@ class ExportsHaveEveryWriteTest {
         assertThat(story.node(fallbacks.getFirst()).hints().find(MILK)).isNull();
     }
 
-    /** As {@code import --missing} reads. */
+    /** The command {@code import --missing} reads keys in this way. */
     @Test
     void aBatchFindsAValueThatOnlyHintsHold() {
         whileAllOwnersAreDown(at -> story.put(at, MILK, "1 l", w(2)));
@@ -176,7 +179,10 @@ class ExportsHaveEveryWriteTest {
         assertThat(story.list(coordinator, StoryRange.ALL, 2, COMPLETE).entries()).isEmpty();
     }
 
-    /** The list skips the deletes, while the hint of the only value reaches the owners. */
+    /**
+     * The first page of hints contains only deletes. While the list skips them, the hint with the
+     * only value is delivered to the owners.
+     */
     @Test
     void aValueThatMovesIsFoundBehindAPageOfDeletes() {
         List<Key> deleted = keysOfTheSameOwners("a", 3);

@@ -23,7 +23,10 @@ class ExportsIncludeMissedWritesTest {
 
     private final Story story = Story.ofNodes(3).withoutAntiEntropy().start();
 
-    /** Stores the key on all nodes, and kills one; returns another one. */
+    /**
+     * Stores the key on all nodes, and kills the node {@code stale}. Returns a running node through
+     * which the test can write.
+     */
     private int storeAndKill(int stale) {
         int writer = (stale + 1) % 3;
         story.put(writer, KEY, w(3));

@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 
 /**
- * P16. Five equal nodes have room for all keys, and four have not. So after a removal, each node
- * refuses the reads of some of its new partitions. No key has more than one such owner.
+ * P16. Five nodes of equal size have room for all keys, but four do not. So after one node is
+ * removed, the others cannot copy all of their new partitions, and refuse reads of those. No key
+ * has more than one owner that refuses.
  */
 @Tag("slow")
 class FullNodesCanBeExportedTest {
@@ -58,8 +59,8 @@ class FullNodesCanBeExportedTest {
     }
 
     /**
-     * These nodes would not answer a repeated request either, so the export names them as unheard,
-     * like members that are down.
+     * The two full nodes would not answer a repeated request either. So the export reports them as
+     * not heard from, like members that are down.
      */
     @Test
     void twoFullNodesThatHaveLostTheirDisksAreNamed() {

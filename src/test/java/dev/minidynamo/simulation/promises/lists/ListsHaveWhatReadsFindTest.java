@@ -45,7 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** P15. A list has what reads find, or fails. */
+/** P15. A list either contains every key that reads find, or it fails. */
 @Execution(ExecutionMode.CONCURRENT)
 class ListsHaveWhatReadsFindTest {
 
@@ -151,7 +151,10 @@ class ListsHaveWhatReadsFindTest {
         assertThat(list(story, N2)).isEqualTo(keys);
     }
 
-    /** Damage is the quickest way to make a node copy a partition. */
+    /**
+     * The test damages a record, because that is the quickest way to make a node start copying a
+     * partition.
+     */
     @Test
     void aPageHasTheStateOfItsNodeFromBeforeItBegan() {
         Story story = Story.ofNodes(3).withoutAntiEntropy().startWithKeys(150);
@@ -220,7 +223,10 @@ class ListsHaveWhatReadsFindTest {
         assertThat(second.entries().getFirst().key()).isEqualTo(keys.get(2));
     }
 
-    /** With N=1, keys move from a node that lists late to nodes that have listed already. */
+    /**
+     * With N=1, keys move away from a node that answers the list request late. They move to nodes
+     * that have already answered it.
+     */
     @ParameterizedTest
     @EnumSource(QuorumMode.class)
     void aListHasTheKeysThatMoveWhileItWaitsForTheirFormerOwner(QuorumMode mode) {

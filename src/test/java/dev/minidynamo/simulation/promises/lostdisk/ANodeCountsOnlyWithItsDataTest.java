@@ -51,7 +51,8 @@ class ANodeCountsOnlyWithItsDataTest {
         story.waitFor(seconds(4.5));
         story.cut(N1, N2); // so that n1 starts alone
         story.waitFor(seconds(6));
-        story.reconnect(N1, N3); // n2, which knows better, is still cut off
+        // n2, the only peer that knows that n1 has lost data, is still cut off.
+        story.reconnect(N1, N3);
         for (int i = 0; i < 30; i++) {
             story.waitFor(millis(200));
             assertThat(story.get(N1, KEY, r(2, STRICT))).isUnavailable();

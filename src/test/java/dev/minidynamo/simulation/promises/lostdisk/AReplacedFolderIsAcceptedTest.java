@@ -24,7 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** P13. No copy of the cluster has ever run. One thing happens to the folder of n2. */
+/**
+ * P13. The folder of n2 is damaged, lost or restored. No fork of the cluster has ever run, so the
+ * nodes should accept the folder.
+ */
 @Tag("slow")
 class AReplacedFolderIsAcceptedTest {
 
@@ -53,7 +56,10 @@ class AReplacedFolderIsAcceptedTest {
         assertHealthy(after(nodes, event, allRestart));
     }
 
-    /** Nobody remembers that n2 had more data, and one of two nodes is no majority. */
+    /**
+     * n1 has restarted, so it does not remember that n2 had more data. The two nodes cannot settle
+     * their disagreement, because neither of them is a majority.
+     */
     @Test
     void theOperatorDecidesAboutASnapshotBesideOneRestartedNode() {
         Story story = after(2, Event.SNAPSHOT, true);

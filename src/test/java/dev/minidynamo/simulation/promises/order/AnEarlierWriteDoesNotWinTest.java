@@ -41,8 +41,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * P6. A write that its client has given up at the paused n1, or that is still under way, loses to
- * later ones.
+ * P6. An earlier write must not win against later writes. The earlier write either waits at the
+ * paused n1 until its client gives up, or is still under way.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class AnEarlierWriteDoesNotWinTest {
@@ -50,7 +50,9 @@ class AnEarlierWriteDoesNotWinTest {
     private static final Key KEY = key(0);
     private static final ValueToWrite ABANDONED = text("abandoned");
 
-    /** Outlasts the pauses, so that only the deadline can end a write. */
+    /**
+     * The timeout of a write. It outlasts the pauses, so that only the deadline can end a write.
+     */
     private static final long TIMEOUT_MILLIS = 30_000;
 
     private final Story story = Story.ofNodes(3).start();
@@ -78,7 +80,10 @@ class AnEarlierWriteDoesNotWinTest {
                 .withDeadline(now + SimBulkClient.DEADLINE_MILLIS);
     }
 
-    /** Gives up, writes through n2, and resumes n1; returns whether this write is read then. */
+    /**
+     * Waits until the client has given up its write, writes a later value through n2, and resumes
+     * n1. Returns whether a read then finds the later value.
+     */
     private boolean laterWriteWins() {
         story.waitFor(SimBulkClient.GIVE_UP_MILLIS);
         story.put(N2, KEY, "later", w(2));

@@ -47,7 +47,7 @@ class FaultsDuringAJoinHideNoWriteTest {
     private final Story story = Story.ofNodes(3).spares(1).start();
     private final Key key = keyThatMoves(story);
 
-    /** Returns a key of which n4 takes over the copy of n3. */
+    /** Returns a key for which n4 replaces n3 as an owner when it joins. */
     private static Key keyThatMoves(Story story) {
         Ring next = story.ringOf(N1, N2, N3, N4);
         return IntStream.iterate(0, i -> i + 1)
@@ -61,7 +61,7 @@ class FaultsDuringAJoinHideNoWriteTest {
         return story.node(node).ring().members().epoch() == 1;
     }
 
-    /** A replica acknowledges no write that it accepted on the ring before. */
+    /** A replica must not acknowledge a write that it accepted on the previous ring. */
     @Test
     @DisplayName("The second of two strict reads finds a write that ended between them")
     void aStrictReadFindsAWriteThatBeganOnTheRingBefore() {
@@ -112,7 +112,8 @@ class FaultsDuringAJoinHideNoWriteTest {
         story.waitFor(seconds(2));
         writeThatN1MissesThenJoin();
         story.cut(N3, N4); // so n3 does not hand over, and n4 cannot copy from it
-        story.killFor(N3, millis(100)); // before it has stored a hint for n1
+        // n3 is killed before it has stored a hint for n1.
+        story.killFor(N3, millis(100));
         story.killFor(N2, millis(100));
         story.loseDisk(N2);
         story.waitFor(seconds(10));
@@ -123,7 +124,10 @@ class FaultsDuringAJoinHideNoWriteTest {
         assertThat(during).as("while n3 and n4 are cut").isIn("new", "Unavailable");
     }
 
-    /** The node with this index is restored; the other one that has the write is partly cut off. */
+    /**
+     * n2 and n3 acknowledge a write. The one with the index {@code restored} is then restored from
+     * an older snapshot, and the other one is partly cut off.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     @Tag("slow")
@@ -138,7 +142,8 @@ class FaultsDuringAJoinHideNoWriteTest {
         int other = 3 - restored;
         story.cut(other, N4);
         if (restored == 1) {
-            story.killFor(N3, millis(100)); // before it has stored a hint for n1
+            // n3 is killed before it has stored a hint for n1.
+            story.killFor(N3, millis(100));
         } else {
             story.cut(N1, N2);
         }

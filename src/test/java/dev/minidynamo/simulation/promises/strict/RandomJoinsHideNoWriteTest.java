@@ -69,7 +69,7 @@ class RandomJoinsHideNoWriteTest {
         assertThat(stale).isEmpty();
     }
 
-    /** One join, and what was wrong with it. */
+    /** Runs one join, and collects the stale reads that occur during it. */
     private static final class Join {
 
         private final int number;

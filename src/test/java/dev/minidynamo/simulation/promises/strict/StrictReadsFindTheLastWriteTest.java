@@ -53,7 +53,10 @@ class StrictReadsFindTheLastWriteTest {
                 .isFalse();
     }
 
-    /** A write that the first and the last of three owners took; then the first is taken out. */
+    /**
+     * Returns a story in which the first and the last of three owners have stored a write. The
+     * first owner is then removed from the ring, and the last owner is down for {@code millisAway}.
+     */
     private static Story writeOfWhichOneHolderIsLeft(long millisAway) {
         Story story = Story.ofNodes(4).start();
         List<Integer> order = story.preferenceList(key(0));
@@ -132,8 +135,8 @@ class StrictReadsFindTheLastWriteTest {
     }
 
     /**
-     * n1 starts from a snapshot, and reaches only n3, which was cut off and has seen nothing newer
-     * of it. n1 must wait for the silent n2.
+     * n1 starts from a snapshot, and reaches only n3. Since n3 was cut off, it does not know that
+     * n1 had newer data. n1 must wait for n2, which does not answer.
      */
     @Test
     void anOldBackupDoesNotCount() {

@@ -131,7 +131,10 @@ class LargeWaitsHarmNobodyTest {
         assertThat(limits).isEmpty();
     }
 
-    /** Each client may hold megabytes of its own once it has its answer. */
+    /**
+     * A client can occupy megabytes once it has its answer, so the node must not keep a reference
+     * to it while it answers the next client.
+     */
     @Test
     @Tag("slow")
     void anAnsweredClientIsDroppedBeforeTheNextOneIsAnswered() {

@@ -41,7 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** P17. Each story runs with signals, and with all of them lost. */
+/**
+ * P17. Each story runs twice: with and without the signals by which a node's store reports each
+ * write to the waiting clients.
+ */
 @ParameterizedClass(name = "signals: {0}")
 @ValueSource(booleans = {true, false})
 @Execution(ExecutionMode.CONCURRENT)

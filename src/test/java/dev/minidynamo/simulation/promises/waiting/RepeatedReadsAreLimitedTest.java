@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /** P17. The limits on the reads of waiting clients. Here a read ends only when the test says so. */
 class RepeatedReadsAreLimitedTest {
 
-    /** Waiting clients get half of this. */
+    /** The memory limit for large reads. Waiting clients may use half of it. */
     private static final int MAX_LARGE_READ_BYTES = 100_000;
 
     private final Story story =

@@ -26,8 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.stream.IntStream;
 
 /**
- * P17. Some clients wait for full pages, and keys that sort after these pages are added all the time. The reads after
- * these signals must leave the timer its turn, because only the timer finds an expiry.
+ * P17. Some clients wait for full pages, and keys that sort after these pages are added all the
+ * time. The store signals each of these writes, which makes the node read the pages again. These
+ * reads must not crowd out the periodic reads, because only a periodic read finds that a value has
+ * expired.
  */
 @Tag("slow")
 class SignalsStarveNoTimerTest {
