@@ -19,7 +19,10 @@ import java.util.List;
 public record CellPreview(
         Version floor, List<Version> seen, List<Value> values, boolean unreadable) {
 
-    /** Enough to recognise a value, while a report with many keys stays small. */
+    /**
+     * The maximum length of the preview of a value. It is enough to recognise the value, and keeps
+     * a report with many keys small.
+     */
     public static final int MAX_CHARACTERS = 40;
 
     /**

@@ -15,12 +15,15 @@ import java.nio.charset.StandardCharsets;
  * A key on a page: as text, and as percent-encoded bytes.
  *
  * <p>Bytes that are not text are shown as {@code \xHH} and cannot be typed. For such a key, links
- * and forms also contain the bytes. The bytes are used if the text is still their representation;
- * if the user has changed the text, the text is used.
+ * and forms also contain the bytes. When a form is submitted, the bytes determine the key, unless
+ * the user has edited the text.
  */
 public record EncodedKey(String text, String encoded) {
 
-    /** Returns the key with this text, or with these bytes if the text represents them. */
+    /**
+     * Returns the key with the bytes {@code encoded} if {@code text} is how those bytes are
+     * displayed. Otherwise returns the key that {@code text} spells.
+     */
     public static EncodedKey of(String text, String encoded) {
         try {
             // In ISO 8859-1, each character is one byte.

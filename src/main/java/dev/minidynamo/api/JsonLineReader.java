@@ -33,23 +33,29 @@ import java.util.regex.Pattern;
 public final class JsonLineReader implements KeySource {
 
     /**
-     * September 2001. A smaller number is not a plausible expiry: it is a time in seconds, or is
-     * meant as "never".
+     * The earliest expiry that is accepted, a time in September 2001. A smaller number is probably
+     * a time in seconds, or is meant as "never".
      */
     private static final long MIN_EXPIRY_MILLIS = 1_000_000_000_000L;
 
-    /** The largest value as Base64, with line breaks. */
+    /**
+     * The maximum length of a JSON string: enough for the largest value as Base64, with line
+     * breaks.
+     */
     private static final int MAX_TEXT_CHARS = KeyLimits.MAX_VALUE_BYTES * 3 / 2;
 
     private static final Pattern CONTROL_CHARACTER =
             Pattern.compile("\\(CTRL-CHAR, code (\\d+)\\)");
 
-    /** Several times what a cart can hold after a network split. */
+    /**
+     * The maximum number of values in a line: several times what a cart can hold after a network
+     * split.
+     */
     private static final int MAX_VALUES = 10_000;
 
     /**
-     * Twice the size of the largest value. This leaves room for a whole cart, which has at most 8
-     * MiB.
+     * The maximum total size of the values in a line: twice the size of the largest value. This
+     * leaves room for a whole cart, which has at most 8 MiB.
      */
     private static final long MAX_LINE_BYTES = 2L * KeyLimits.MAX_VALUE_BYTES;
 
@@ -229,7 +235,8 @@ public final class JsonLineReader implements KeySource {
         KeyLine toLine(boolean batch) {
             byte[] name = keyBytes();
             if (values != null && values.isEmpty() && (bytes != null || get || delete)) {
-                values = null; // generated clients send an empty list for one that is not set
+                // Generated clients send an empty list if the field "values" is not set.
+                values = null;
             }
             boolean stores = bytes != null || values != null;
             if ((get && delete) || ((get || delete) && stores) || (get && !context.isEmpty())) {
@@ -371,7 +378,7 @@ public final class JsonLineReader implements KeySource {
                 return seconds * 1000;
             }
         } catch (NumberFormatException e) {
-            // refused below
+            // The exception below reports the invalid number.
         }
         throw new InvalidInputException(
                 "\"ttl\" must be a whole number of seconds from 1 to "

@@ -17,7 +17,10 @@ import java.util.List;
 /** Writes the lines of an export or of a batch, which {@link JsonLineReader} reads. */
 public final class JsonLineWriter {
 
-    /** Windows PowerShell decodes a program's output by a code page, which only ASCII survives. */
+    /**
+     * Writes JSON with all characters outside ASCII escaped. Windows PowerShell decodes a program's
+     * output by a code page, which would garble such characters.
+     */
     private static final JsonFactory ASCII =
             JsonFactory.builder()
                     .enable(JsonWriteFeature.ESCAPE_NON_ASCII)

@@ -5,22 +5,31 @@ import java.util.concurrent.TimeUnit;
 /** The limits of the API for keys, which nodes enforce and clients respect. */
 public final class KeyLimits {
 
-    /** Ten years; a larger number is probably a date, or a time in milliseconds. */
+    /**
+     * The longest time to live, ten years. A larger number is probably a date, or a time in
+     * milliseconds.
+     */
     public static final long MAX_TTL_SECONDS = TimeUnit.DAYS.toSeconds(10 * 365);
 
     /** The largest value that a node can be configured to accept. */
     public static final int MAX_VALUE_BYTES = 7 << 20;
 
-    /** Bounds the answers of the replicas, which the event loop merges. */
+    /**
+     * The maximum number of keys in a page of a list. It limits the size of the replicas' answers,
+     * which the event loop has to merge.
+     */
     public static final int MAX_PAGE_KEYS = 10_000;
 
-    /** Bounds the memory for the results of one batch. */
+    /** The maximum number of lines in a batch. It limits the memory for the results. */
     public static final int MAX_BATCH_LINES = 10_000;
 
-    /** The size of a batch; a value of 1 MiB fits also as Base64. */
+    /** The maximum size of a batch. A value of 1 MiB fits into a batch even as Base64. */
     public static final int MAX_BATCH_BYTES = 4 << 20;
 
-    /** The limit is small, because the content type is stored with every copy of the value. */
+    /**
+     * The maximum length of a content type. It is small, because the content type is stored with
+     * every copy of the value.
+     */
     public static final int MAX_CONTENT_TYPE_CHARS = 255;
 
     /** The longest {@code wait} of a read. Proxies and browsers allow a request about this long. */

@@ -60,8 +60,9 @@ public record KeyLine(Action action, byte[] key, List<ValueToWrite> values, Stri
     }
 
     /**
-     * Returns the single requests that carry out this line. The first value replaces what the
-     * context covers, and the others are added to it.
+     * Returns the single requests that carry out this line. A put of several values becomes one
+     * request for each value. Only the first request has the context, and so replaces the values
+     * that were read; the other requests add siblings.
      */
     public List<KeyLine> requests() {
         if (action != Action.PUT || values.size() == 1) {

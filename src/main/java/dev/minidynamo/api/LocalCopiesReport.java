@@ -26,13 +26,16 @@ public record LocalCopiesReport(
         StoreStatus.Start start) {
 
     public LocalCopiesReport {
-        keys = List.copyOf(keys); // also refuses JSON without keys
+        // Also throws if the JSON had no field "keys".
+        keys = List.copyOf(keys);
     }
 
     /** The body of the request. In JSON, the keys are in Base64. */
     public record Query(@Nullable List<byte @Nullable []> keys) {
 
-        /** Limits the disk reads that one request for a display can cause. */
+        /**
+         * The maximum number of keys in a query. It limits the disk reads that one query can cause.
+         */
         public static final int MAX_KEYS = 64;
     }
 

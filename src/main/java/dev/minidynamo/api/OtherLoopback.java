@@ -14,7 +14,10 @@ public final class OtherLoopback {
 
     private OtherLoopback() {}
 
-    /** Returns the address that Java does not try, as in a URL; null for any other host. */
+    /**
+     * If {@code host} is {@code localhost}, returns the loopback address that Java does not try, in
+     * the form that a URL needs. Returns null for any other host.
+     */
     public static @Nullable String of(@Nullable String host) {
         if (!"localhost".equalsIgnoreCase(host)) {
             return null;

@@ -1,8 +1,9 @@
 package dev.minidynamo.api;
 
 /**
- * The header in which a server says what it is. Responses for keys, and to the batches between
- * nodes, go without it: they are frequent, and no client needs it there.
+ * The HTTP header in which a server says what kind of server it is. The responses for keys and for
+ * the batches between nodes omit the header, because they are frequent and no client needs it
+ * there.
  */
 public final class ServerHeader {
 

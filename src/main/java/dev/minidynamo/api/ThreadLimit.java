@@ -24,11 +24,17 @@ public final class ThreadLimit {
                     + " processes and threads (ulimit -u); raise it, or stop other programs"
                     + " (docs/limits.md).";
 
-    /** Matches from the beginning of a line, so that a key in a node's log cannot imitate it. */
+    /**
+     * Matches Java's warning about a refused thread. The match must start at the beginning of a
+     * line, so that a key that a node logs cannot imitate the warning.
+     */
     private static final Pattern JAVAS_WARNING =
             Pattern.compile("\\[\\S+\\[os,thread *] .*pthread_create failed \\(EAGAIN\\)");
 
-    /** The exit status, which is also that of a start whose port is in use. */
+    /**
+     * The exit status after a refused thread. A server whose port is in use ends with the same
+     * status.
+     */
     private static final int FAILED_START = 1;
 
     private enum Response {

@@ -185,7 +185,10 @@ public final class AnswerReader {
         return prefixes;
     }
 
-    /** Moves to the next value of an object that is not null, and returns its name. */
+    /**
+     * Moves to the next field of the current object, skipping fields whose value is null. Returns
+     * the field's name, or null at the end of the object.
+     */
     private @Nullable String nextField() {
         String name = parser.nextName();
         while (name != null && parser.nextToken() == JsonToken.VALUE_NULL) {

@@ -31,14 +31,16 @@ public record Attempt(Result result, @Nullable ServerAnswer answer, String probl
     }
 
     /**
+     * The size and the times of one attempt.
+     *
      * @param bytes the size of the keys and values
      * @param allowedMillis the time from the start to the deadline
-     * @param openMillis how much longer the write, if it got no answer, could still overwrite a
-     *     later write
+     * @param openMillis for a write that got no answer, the remaining time during which it could
+     *     still overwrite a later write
      */
     record Timing(long bytes, long allowedMillis, long tookMillis, long openMillis) {
 
-        /** For a single read, and for a write that was not sent. */
+        /** The timing of a single read, or of a write that was not sent. */
         static final Timing NONE = new Timing(0, 0, 0, 0);
     }
 

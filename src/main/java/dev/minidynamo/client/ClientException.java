@@ -40,7 +40,9 @@ public final class ClientException extends RuntimeException {
         this.status = status;
     }
 
-    /** Returns the exception for the status of an error, and the reason that a server gave. */
+    /**
+     * Returns the exception for an error that a server has answered with this status and reason.
+     */
     public static ClientException ofRefusal(String server, int status, String reason) {
         return new ClientException(
                 status == 400 || status == 413 || status == 414 ? Kind.INVALID : Kind.FAILED,

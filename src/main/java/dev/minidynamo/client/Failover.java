@@ -55,8 +55,8 @@ public final class Failover {
     }
 
     /**
-     * Limits requests to one round of the servers again. Called if the server that has answered may
-     * not be a node.
+     * Forgets that a server has answered, so that each server is again asked only once for a
+     * request. Is called if the server that has answered may not be a node.
      */
     void forgetAnswers() {
         anyAnswered = false;
@@ -81,7 +81,10 @@ public final class Failover {
         return new Failover(runtime, () -> servers, timeout, 1).untilDone(summary, sender);
     }
 
-    /** Returns the last answer; throws a {@link ClientException} if the last attempt has none. */
+    /**
+     * Makes attempts until {@link RetryRule} ends them, and returns the answer to the last attempt.
+     * Throws a {@link ClientException} if that attempt got no answer.
+     */
     ServerAnswer untilDone(Sender sender) {
         return untilDone(NO_NODE_ANSWERED, sender);
     }

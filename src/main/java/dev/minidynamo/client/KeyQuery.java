@@ -43,7 +43,10 @@ public final class KeyQuery {
         return with("expires", millis);
     }
 
-    /** Restricts a list to the keys from {@code start} on, and before {@code end}, unless empty. */
+    /**
+     * Restricts a list to the keys from {@code start} (inclusive) to {@code end} (exclusive). An
+     * empty array means that there is no bound on that side.
+     */
     public KeyQuery between(byte[] start, byte[] end) {
         Map<String, String> changed = new LinkedHashMap<>(encoded);
         changed.compute("start", (_, _) -> start.length == 0 ? null : EncodedKey.encode(start));
@@ -78,7 +81,10 @@ public final class KeyQuery {
         return with("complete", null);
     }
 
-    /** Leaves old copies as they are. Nodes of older releases repair them all the same. */
+    /**
+     * Switches read repair off for this request. Nodes of older releases repair stale copies all
+     * the same.
+     */
     public KeyQuery withoutRepair() {
         return with("repair", "false");
     }

@@ -14,7 +14,10 @@ import java.util.concurrent.CancellationException;
  */
 public final class KeyWatch {
 
-    /** Short, because a proxy may notice a paused node only when the wait is over. */
+    /**
+     * How long a server may hold each request. The time is short, because a proxy may notice a
+     * paused node only when the wait is over.
+     */
     private static final int WAIT_SECONDS = 5;
 
     /** The least time between two requests, unless the first one has found a change. */
@@ -55,7 +58,7 @@ public final class KeyWatch {
 
     /**
      * Runs until the listener stops listening. Throws a {@link ClientException} if the request is
-     * refused for good, if no server answers the first one, or if the thread is interrupted.
+     * refused for good, if no server answers the first read, or if the thread is interrupted.
      */
     public void run() throws IOException {
         while (listener.isListening()) {

@@ -23,7 +23,10 @@ public record LinkEstimate(
      */
     static final long WRITE_MILLIS = 2_500;
 
-    /** A longer time is useless, because a node waits only a minute for the body of a request. */
+    /**
+     * The longest time until the deadline of a write. More time would be useless, because a node
+     * waits only a minute for the body of a request.
+     */
     private static final long MAX_ALLOWED_MILLIS = 60_000 + WRITE_MILLIS;
 
     /**

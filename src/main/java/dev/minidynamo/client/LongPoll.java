@@ -46,8 +46,10 @@ final class LongPoll {
     }
 
     /**
-     * Sends a read or a list that waits while its answer has this ETag or, without one, is 404. A
-     * server that refuses to wait is asked without {@code wait}.
+     * Sends a read or a list that waits for a change. The server holds the request as long as the
+     * answer would still have the ETag {@code etag}. If {@code etag} is null, the server holds it
+     * as long as the answer would be 404. A server that refuses to wait is asked again without
+     * {@code wait}.
      *
      * @throws CancellationException if the answer is no longer wanted
      * @throws ClientException if no server answers

@@ -42,7 +42,10 @@ public final class NodeClient implements ClientRuntime {
     /** The least time that a command waits for a connection; its server may be far away. */
     private static final Duration MIN_COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Longer than the second after which a node reports that its event loop hangs. */
+    /**
+     * How long to wait for the answer to {@code /health}. A node needs a second to report that its
+     * event loop hangs, so this time is longer.
+     */
     private static final Duration HEALTH_TIMEOUT = Duration.ofMillis(1500);
 
     private static final ExecutorService THREADS =

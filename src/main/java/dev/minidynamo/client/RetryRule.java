@@ -9,7 +9,9 @@ package dev.minidynamo.client;
  */
 record RetryRule(int servers, int maxRounds, long timeoutMillis) {
 
-    /** Gives an overloaded or starting node time to recover. */
+    /**
+     * The pause after a failed round, which gives an overloaded or starting node time to recover.
+     */
     private static final long ROUND_DELAY_MILLIS = 1_000;
 
     enum Step {

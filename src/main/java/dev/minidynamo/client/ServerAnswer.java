@@ -28,7 +28,10 @@ import java.util.regex.Pattern;
  */
 public record ServerAnswer(Server server, NodeClient.Response http, boolean inOlderForm) {
 
-    /** About five lines of a terminal. */
+    /**
+     * The maximum length of a reason that is taken from the text of a body: about five lines of a
+     * terminal.
+     */
     private static final int MAX_REASON_CHARS = 400;
 
     /** Finds the reason in a proxy's refusal, which is an HTML page. */
@@ -136,7 +139,8 @@ public record ServerAnswer(Server server, NodeClient.Response http, boolean inOl
                                             + " to see whether the write has taken effect"
                                     : "; the last one failed: " + reason());
             problem.put("detail", detail);
-            if (status() == 412 && problem.has("why")) { // with explain=true
+            // The answer to explain=true has the reason in the field "why".
+            if (status() == 412 && problem.has("why")) {
                 problem.put("why", detail);
             }
         }

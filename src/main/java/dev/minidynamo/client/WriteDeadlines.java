@@ -29,8 +29,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class WriteDeadlines {
 
     /**
-     * After this time, a server is asked for the time again, because the monotonic clock of this
-     * computer stops while the computer sleeps.
+     * How long the time that a server has reported is used before the server is asked again.
+     * Reports must expire, because the monotonic clock of this computer stops while the computer
+     * sleeps.
      */
     private static final long MAX_REPORT_AGE_MILLIS = 10_000;
 
@@ -103,7 +104,10 @@ final class WriteDeadlines {
                 : (Long) (report.clusterMillis + runtime.monotonicMillis() - report.receivedMillis);
     }
 
-    /** Returns the earliest time that a server has reported, or else the local time. */
+    /**
+     * Returns the current time of the cluster. If the servers' reports disagree, returns the
+     * earliest of their times; if there is no report, returns the local time.
+     */
     long nowMillis() {
         return reports.keySet().stream()
                 .map(this::nowMillis)

@@ -74,8 +74,8 @@ class ApiConfiguration implements WebMvcConfigurer {
     }
 
     /**
-     * Recognises a multipart request by the text of its header. Spring's own resolver asks for the
-     * parsed content type, which fails for an unknown charset.
+     * Recognises a multipart request by the raw text of its {@code Content-Type} header. Spring's
+     * own resolver parses that header, which fails if the header names an unknown charset.
      */
     @Bean
     MultipartResolver multipartResolver(MultipartProperties multipart) {

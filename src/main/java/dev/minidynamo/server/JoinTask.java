@@ -19,7 +19,10 @@ public final class JoinTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinTask.class);
 
-    /** A refusal usually lasts until another change of the ring has ended, which takes seconds. */
+    /**
+     * The pause before a refused request to join is repeated. The cluster usually refuses until
+     * another change of the ring has ended, which takes seconds.
+     */
     private static final long RETRY_MILLIS = 1_000;
 
     private final Node node;
@@ -52,13 +55,16 @@ public final class JoinTask {
     }
 
     /**
-     * Asks again after a second, or at once if {@code reason} is empty, because the cluster has
-     * then accepted this node. Logs a reason only when it is given twice in a row, because a single
-     * refusal can result from a ring that is briefly outdated.
+     * Repeats the request to join after a second. {@code reason} says why the last request has
+     * failed. If the reason is empty, the cluster has accepted this node, and there is no pause. A
+     * reason is logged only when it is given twice in a row, because a single refusal can result
+     * from a ring that is briefly outdated.
      */
     private void retry(String reason) {
         String withoutNumbers =
-                reason.replaceAll(" \\d+ ", " "); // ignores counts, as of the remaining keys
+                // Reasons that differ only in a number, such as a count of keys, are treated as
+                // equal.
+                reason.replaceAll(" \\d+ ", " ");
         if (withoutNumbers.equals(lastReason) && !withoutNumbers.equals(lastLoggedReason)) {
             LOG.info("{} is waiting to join the cluster: {}.", self.id(), reason);
             lastLoggedReason = withoutNumbers;

@@ -158,7 +158,10 @@ public class NodeConfiguration {
         return new HttpTransport(self, loop, settings.secret(), tls.context());
     }
 
-    /** Gives the factories of the parts their options, and the real disk, network and threads. */
+    /**
+     * Creates the {@link NodeAssembly}, which builds the parts of the store, with this node's
+     * options and the real disk, network and threads.
+     */
     @Bean
     NodeAssembly nodeAssembly(
             Clock clock,
@@ -208,7 +211,8 @@ public class NodeConfiguration {
         // The index gets at least a sixteenth of the heap, so that a node whose heap is hardly
         // larger than BASE_HEAP_BYTES can still store some keys.
         long indexBytes = Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / 2);
-        // This share is small, because a large value is copied several times on its way to a peer.
+        // Large reads get only a small share of the heap, because a large value is copied several
+        // times on its way to a peer.
         long largeReadBytes = heapBytes / 32;
 
         StoreOptions defaults = StoreOptions.defaults(cluster.cluster(), self);

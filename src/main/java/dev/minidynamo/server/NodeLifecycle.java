@@ -90,8 +90,8 @@ public class NodeLifecycle implements SmartLifecycle {
     private void logNewRing() {
         Membership previous = lastRing;
         lastRing = node.ring().members();
-        // A node that is about to join first learns the cluster's ring. The cluster has not changed
-        // then, so nothing is logged.
+        // A node that is about to join first learns the cluster's ring. That ring is new only to
+        // this node, so it is not logged as a change.
         if (previous.epoch() < 0 || !node.gossip().isMember()) {
             return;
         }

@@ -88,7 +88,7 @@ final class SpringTaskTimers implements ScheduledTaskHolder, DisposableBean {
         private final Duration period;
         private final Runnable work;
 
-        /** Used on the event loop. */
+        /** Whether the timer has been cancelled. Is accessed only on the event loop. */
         private boolean cancelled;
 
         NamedTask(String name, Duration period, Runnable work) {

@@ -64,7 +64,7 @@ class StoreConfiguration {
         return loop.call(assembly::ring);
     }
 
-    /** Stores this node's copies in a write-ahead log. The node closes it. */
+    /** Stores this node's copies in a write-ahead log. The node, not Spring, closes the store. */
     @Bean(destroyMethod = "")
     WalStore store() {
         return loop.await((opened, failed) -> assembly.openStore(opened, failed::accept));
@@ -72,7 +72,7 @@ class StoreConfiguration {
 
     /**
      * Keeps writes for nodes that did not answer, and delivers them later (Dynamo §4.6). A hint
-     * that cannot be delivered moves to the store. The node closes it.
+     * that cannot be delivered moves to the store. The node, not Spring, closes the hint manager.
      */
     @Bean(destroyMethod = "")
     HintManager hintManager(NodeContext nodeContext, WalStore store) {
@@ -92,8 +92,9 @@ class StoreConfiguration {
     }
 
     /**
-     * Carries out reads and writes on the replicas of a key (Dynamo §4.5). It reaches every store
-     * and every hint manager through the transport, also those of its own node.
+     * Carries out reads and writes on the replicas of a key (Dynamo §4.5). The coordinator sends
+     * all its requests through the transport, even the requests to its own node's store and hint
+     * manager.
      */
     @Bean
     QuorumCoordinator quorumCoordinator(NodeContext nodeContext, TimestampGuard timestampGuard) {

@@ -82,7 +82,10 @@ class WebServerConfiguration {
         return disabled(new RequestContextFilter());
     }
 
-    /** Switches off the filter that observes each request, unless its metric is wanted. */
+    /**
+     * Switches off Spring's filter that measures each request, unless the metric {@code
+     * http.server.requests} is enabled.
+     */
     @Bean
     @ConditionalOnBooleanProperty(
             name = "management.metrics.enable.http.server.requests",

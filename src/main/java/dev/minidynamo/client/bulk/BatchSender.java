@@ -34,12 +34,15 @@ import java.util.Objects;
 final class BatchSender {
 
     /**
-     * A node needs about a tenth of a second for this many lines, so little work is repeated after
-     * a failure.
+     * The maximum number of lines in a batch. A node needs about a tenth of a second for them, so
+     * little work is repeated after a failure.
      */
     static final int LINES_PER_BATCH = 2_000;
 
-    /** With this size, lines stay within the limit of a batch however they are escaped. */
+    /**
+     * The maximum size of a batch before it is encoded as JSON. Even if every byte has to be
+     * escaped, the batch stays within the limit that nodes enforce.
+     */
     static final int BYTES_PER_BATCH = KeyLimits.MAX_BATCH_BYTES / 8;
 
     /**
@@ -110,7 +113,10 @@ final class BatchSender {
          */
         private int firstFinalFailure;
 
-        /** The last line for which a node has refused a whole batch; -1 if there is none. */
+        /**
+         * The index of the last request that a node has named as invalid when it refused a whole
+         * batch; -1 if there is none.
+         */
         private int invalid = -1;
 
         Sending(List<KeyLine> requests) {
@@ -142,7 +148,11 @@ final class BatchSender {
             }
         }
 
-        /** Returns the first lines that have not succeeded, at least one if there is any. */
+        /**
+         * Returns the indexes of the requests for the next batch: those from {@code from} on that
+         * have not succeeded yet, as many as fit. A request that fits into no batch is returned
+         * alone.
+         */
         private List<Integer> nextBatch(int from) {
             List<Integer> batch = new ArrayList<>();
             long bytes = 0;
@@ -270,7 +280,8 @@ final class BatchSender {
                 for (int index : open) {
                     KeyLine request = request(index);
                     Key key = Key.of(request.key());
-                    // The size of a value that is read is not known.
+                    // The size of a value is not known before it is read, so a read counts as
+                    // large.
                     long bytes =
                             request.action() == KeyLine.Action.GET
                                     ? BYTES_PER_BATCH

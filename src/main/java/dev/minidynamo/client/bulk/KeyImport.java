@@ -98,7 +98,10 @@ public final class KeyImport {
         this.repeated = new RepeatedKeys(onlyMissing);
     }
 
-    /** Returns the keys that several entries had. Call it after the import. */
+    /**
+     * Returns the keys that occurred in more than one entry. The result is complete only after the
+     * import.
+     */
     public RepeatedKeys repeated() {
         return repeated;
     }
@@ -240,7 +243,10 @@ public final class KeyImport {
         }
     }
 
-    /** Stops before an entry with several values whose key is known to keep only one. */
+    /**
+     * Marks an entry as failed if it has several values but its key is known not to be a cart,
+     * because such a key would keep only one of the values.
+     */
     private void refuseValuesThatWouldBeLost(List<Entry> part) {
         for (Entry entry : select(part, entry -> hasSeveralValues(entry, Fate.NOT_STORED))) {
             if (!sender.mayBeCart(entry.request.key())) {

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 /** Goes through the keys that begin with a prefix, in key order, page by page (P15). */
 public final class KeyLister {
 
-    /** The first page is short, so that the first keys appear at once. */
+    /** The number of keys in the first page. It is small, so that the first keys appear at once. */
     private static final int FIRST_PAGE_KEYS = 1_000;
 
     private static final int MIN_PAGE_KEYS = 100;
 
     /**
-     * If the values of a page total less than this, their size is unlikely to have ended the page
-     * early.
+     * If the values of a page total fewer bytes than this, the page has probably not been cut short
+     * because of their size.
      */
     private static final long SMALL_VALUES_BYTES = 256 << 10;
 
@@ -34,8 +34,8 @@ public final class KeyLister {
     private static final long MAX_BYTES_TO_READ_AHEAD = 4 << 20;
 
     /**
-     * This process parses only one page at a time, because parsing needs several times the page's
-     * size in memory.
+     * The lock that lets this process parse only one page at a time, because parsing needs several
+     * times the page's size in memory.
      */
     private static final Object PARSING = new Object();
 

@@ -19,14 +19,14 @@ import java.util.function.Consumer;
 final class OrderedExecutor<T> implements AutoCloseable {
 
     /**
-     * Enough concurrent requests that a node can sync several writes to disk at once, but not
-     * enough to overload it.
+     * The maximum number of concurrent requests. It is high enough that a node can sync several
+     * writes to disk at once, and too low to overload the node.
      */
     private static final int MAX_REQUESTS = 16;
 
     /**
-     * The limit is low, because each value is copied several times on its way, and the heap may be
-     * as small as 96 MiB.
+     * The maximum total size of the unfinished requests. It is low, because each value is copied
+     * several times on its way, and the heap may be as small as 96 MiB.
      */
     private static final long MAX_BYTES = 4 << 20;
 

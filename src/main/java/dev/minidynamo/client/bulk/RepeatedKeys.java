@@ -33,7 +33,9 @@ public final class RepeatedKeys {
     private int size;
     private long count;
 
-    /** The line of the first record that loses to another record with the same key. */
+    /**
+     * The line of the first record that is discarded in favour of another record with the same key.
+     */
     private int firstLine = Integer.MAX_VALUE;
 
     private String firstKey = "";

@@ -47,7 +47,10 @@ final class DebugController {
     private static final String EXPLAIN_PATH = "/debug/explain/";
     private static final String PRETTY = "pretty";
 
-    /** The same as the default timeout of a read. A slower replica is shown as unreachable. */
+    /**
+     * How long to wait for the replicas; the same as the default timeout of a read. A replica that
+     * takes longer is shown as unreachable.
+     */
     private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
 
     private final BuildVersion build = BuildVersion.ofThisProgram();

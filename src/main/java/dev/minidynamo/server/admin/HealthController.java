@@ -19,7 +19,10 @@ import java.util.List;
 @RestController
 public class HealthController {
 
-    /** Shorter than the time that {@code NodeClient} waits for this answer. */
+    /**
+     * How long a health check waits for the event loop. This is shorter than the time for which
+     * {@code NodeClient} waits for the answer to {@code /health}.
+     */
     private static final long TIMEOUT_MILLIS = 1000;
 
     private final EventLoopCaller loopCaller;
@@ -40,7 +43,10 @@ public class HealthController {
         }
     }
 
-    /** Returns plain text, even if the client does not accept it. */
+    /**
+     * Returns a response in plain text, even if the client's {@code Accept} header excludes that
+     * type.
+     */
     private static ResponseEntity<String> text(int status, String body) {
         return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(body);
     }

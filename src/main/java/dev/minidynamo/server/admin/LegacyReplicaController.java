@@ -39,7 +39,7 @@ import java.util.List;
 @RestController
 public final class LegacyReplicaController {
 
-    /** The size of a page of keys. */
+    /** The maximum and default number of keys in a page of {@code /internal/keys}. */
     private static final int MAX_KEYS = 1000;
 
     private final EventLoopCaller loopCaller;
@@ -182,7 +182,7 @@ public final class LegacyReplicaController {
                 return body;
             }
         } catch (JacksonException e) {
-            // refused below
+            // The exception below reports the invalid body.
         }
         throw ProblemException.badRequest("the body is not a JSON object with the expected fields");
     }

@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 @RequestMapping("/admin/ring")
 final class RingController {
 
-    /** Short, so that the list of members appears quickly although a member is down. */
+    /**
+     * How long to wait for the other members. The time is short, so that the list of members
+     * appears quickly even if a member is down.
+     */
     private static final long SHARE_RING_TIMEOUT_MILLIS = 1_000;
 
     private static final Pattern ADDRESS =
@@ -133,12 +136,12 @@ final class RingController {
     /**
      * Removes members from the ring.
      *
-     * @param ids the names of the members, separated by commas; several only if {@code dead} is
-     *     true
+     * @param ids the names of the members, separated by commas; more than one name is allowed only
+     *     if {@code dead} is true
      * @param dead whether the members are down for good and cannot hand over their data
-     * @param temporarySince the epoch of the ring just before a temporary member joined. It is
-     *     given only if {@code nodes.json} decided the members of that ring, and lets the file
-     *     decide them again once the member has left
+     * @param temporarySince the epoch of the ring just before a temporary member joined. The caller
+     *     gives this epoch only if {@code nodes.json} decided the members at that time. Once the
+     *     temporary member has left, the file then decides the members again
      */
     @DeleteMapping("/nodes/{ids}")
     MembersReport.Change remove(

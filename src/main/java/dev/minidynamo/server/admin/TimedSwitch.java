@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  */
 final class TimedSwitch {
 
-    /** An hour is enough for an experiment; a longer setting is made permanently. */
+    /**
+     * The longest duration of a temporary setting. An hour is enough for an experiment; an operator
+     * who needs more time can set the switch permanently.
+     */
     static final int MAX_SECONDS = 3600;
 
     private final Scheduler loop;

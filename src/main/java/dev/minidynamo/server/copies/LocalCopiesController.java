@@ -34,7 +34,9 @@ public final class LocalCopiesController {
     /** The maximum number of concurrent reads, so that reads do not pile up if the disk hangs. */
     static final int MAX_READS = 8;
 
-    /** A cursor is the number of a leaf of the index. */
+    /**
+     * The highest valid cursor of a page of hints. A cursor is the number of a leaf of the index.
+     */
     private static final int MAX_CURSOR = 0xffff;
 
     private final EventLoopCaller loopCaller;

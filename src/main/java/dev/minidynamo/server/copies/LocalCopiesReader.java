@@ -42,7 +42,9 @@ import java.util.stream.Stream;
  */
 final class LocalCopiesReader {
 
-    /** As many as the dashboard's table has rows. */
+    /**
+     * How many recently changed keys a report includes: one for each row of the dashboard's table.
+     */
     static final int RECENT_KEYS = 8;
 
     /** Each hint needs a disk read, so a page has no more hints than fit on a screen. */
@@ -69,7 +71,9 @@ final class LocalCopiesReader {
         newestAtStart.search(node.environment().scheduler());
     }
 
-    /** Reports the given keys and those that changed last, all as they are at this moment. */
+    /**
+     * Reports the current state of the {@code wanted} keys and of the most recently changed keys.
+     */
     void report(List<Key> wanted, Consumer<LocalCopiesReport> done) {
         IndexedCellLog store = node.store().cells();
         Set<Key> keys = recentKeys();

@@ -20,12 +20,15 @@ import java.util.stream.Stream;
 final class NewestKeysAtStart {
 
     /**
-     * More keys than a report shows, because some of them disappear later: hints are delivered, and
-     * tombstones are removed.
+     * How many keys the search keeps. This is more than a report shows, because some of the keys
+     * disappear later: hints are delivered, and tombstones are removed.
      */
     private static final int MAX_KEYS = 64;
 
-    /** A step of this size occupies the event loop for less than a millisecond. */
+    /**
+     * How many index entries one step of the search reads. Such a step occupies the event loop for
+     * less than a millisecond.
+     */
     private static final int ENTRIES_PER_STEP = 1_024;
 
     private final List<IndexedCellLog> logs;

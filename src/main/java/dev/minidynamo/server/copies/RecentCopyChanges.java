@@ -26,7 +26,10 @@ import java.util.function.Consumer;
  */
 final class RecentCopyChanges {
 
-    /** Several times the number of keys that a dashboard asks for at once. */
+    /**
+     * How many changes are remembered: several times the number of keys that a dashboard asks for
+     * at once.
+     */
     static final int MAX_CHANGES = 256;
 
     private final IndexedCellLog store;
@@ -35,7 +38,10 @@ final class RecentCopyChanges {
     private long count;
     private long hintsReceived;
 
-    /** The copy of a key or, with {@code hintFor}, a hint for it. */
+    /**
+     * Identifies this node's copy of a key or, if {@code hintFor} is not null, the hint that this
+     * node keeps of the key for the node {@code hintFor}.
+     */
     private record Subject(Key key, @Nullable NodeId hintFor) {}
 
     private record Entry(long number, Cause cause, NodeId from, long atNanos) {}

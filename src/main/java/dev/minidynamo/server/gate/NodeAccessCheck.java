@@ -122,7 +122,10 @@ final class NodeAccessCheck {
         }
     }
 
-    /** A web site can let its own host name point to this machine (DNS rebinding). */
+    /**
+     * Refuses a request with an unknown host name. Otherwise, a web site could reach this node by
+     * letting its own host name point to this machine (DNS rebinding).
+     */
     private void checkHost(HttpFields headers) {
         String host = headers.get(HttpHeader.HOST);
         if (!hostCheck.allowsHostHeader(host)) {

@@ -61,13 +61,17 @@ public final class NodeRequestGate extends RequestGate {
             new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
 
     /**
-     * For the responses to reads with {@code wait}. If a browser stored such a response, it would
-     * add the ETag to its next request, and that request would wait for a change.
+     * Forbids caching the response to a read with {@code wait}. If a browser stored such a
+     * response, it would add the ETag to its next request, and that request would wait for a
+     * change.
      */
     private static final HttpField NO_STORE =
             new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
 
-    /** Clients can store HTML pages. These must not run scripts or act with this node's origin. */
+    /**
+     * The header that sandboxes a value in the browser. A client can store an HTML page as a value,
+     * and such a page must not run scripts or act with this node's origin.
+     */
     private static final HttpField SANDBOX =
             new PreEncodedHttpField("Content-Security-Policy", "sandbox");
 
@@ -217,8 +221,9 @@ public final class NodeRequestGate extends RequestGate {
             HttpBodyMemoryBudget.Reservation reservation =
                     routeLimits.responseBudget().newReservation();
             if (reservation.growTo(body.capacity())) {
-                // Jetty adds a Content-Length if the first write is the last. A 304 must have none:
-                // 0 means an empty value, and OkHttp would wait for any other number of bytes.
+                // Jetty adds a Content-Length if the first write is marked as the last. A 304 must
+                // not have this header: a length of 0 would claim that the value is empty, and with
+                // any other length, the client library OkHttp would wait for a body.
                 boolean last = response.getStatus() != HttpStatus.NOT_MODIFIED_304;
                 response.write(last, body, Callback.from(reservation::release, callback));
             } else {

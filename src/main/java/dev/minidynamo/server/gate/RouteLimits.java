@@ -15,10 +15,13 @@ import dev.minidynamo.web.gate.BodyLimits;
  */
 record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
 
-    /** Far above the batches that nodes send; only keeps a faulty sender from filling the heap. */
+    /**
+     * The maximum size of a batch from another node. Real batches are far smaller; the limit only
+     * keeps a faulty sender from filling the heap.
+     */
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
-    /** The size of a list of keys from the dashboard. */
+    /** The maximum size of a request body in which the dashboard lists keys. */
     private static final int MAX_KEY_LIST_BYTES = 128 << 10;
 
     /**
@@ -27,7 +30,10 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
      */
     private static final int BATCH_HEAP_DIVISOR = 4;
 
-    /** The batches of clients may use a sixteenth of the heap, also while they wait. */
+    /**
+     * The batches of clients may use a sixteenth of the heap. Batches that wait for a thread count
+     * too.
+     */
     private static final int KEY_BATCH_HEAP_DIVISOR = 16;
 
     /** Each route without much traffic may use a thirty-second of the heap. */
@@ -73,8 +79,9 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
     }
 
     /**
-     * Returns these limits for a body of up to {@code maxBytes}, or of any size if this is
-     * negative, as far as the heap allows.
+     * Returns a copy of these limits that allows a body of up to {@code maxBytes}. A negative
+     * number means any size. In both cases, the body may not exceed the share of the heap for
+     * uploads.
      */
     RouteLimits forUploads(long maxBytes) {
         long heapLimit =

@@ -130,7 +130,9 @@ public final class LocalNodeRingView {
     }
 
     /**
-     * A member that is down can hold up the join, even if {@code nodes.json} no longer lists it.
+     * Returns instructions for the operator on how to add this node to the cluster. They ask for
+     * all members to be up, because a member that is down can delay the join, even if {@code
+     * nodes.json} no longer lists that member.
      */
     private static String adviceToJoin(Membership members) {
         String byFile = "restart every member with a nodes.json that lists this node, or ";

@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShutdownDrain implements SmartLifecycle {
 
-    /** How soon a node that begins to leave the ring stops keeping connections open. */
+    /**
+     * How often to check whether the node has begun to leave the ring, and must therefore stop
+     * keeping connections open.
+     */
     private static final long CHECK_INTERVAL_MILLIS = 500;
 
     private final Scheduler loop;

@@ -55,7 +55,10 @@ final class BulkRequestRunner {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Runs a request, which may wait and may throw a {@link ProblemException}. */
+    /**
+     * Runs {@code request} on one of the threads, where it may block or throw a {@link
+     * ProblemException}. The answer is {@code overloaded} if no thread becomes free in time.
+     */
     CompletableFuture<BufferedResponse> run(
             Supplier<BufferedResponse> request, ProblemException overloaded) {
         long arrivedNanos = System.nanoTime();

@@ -168,7 +168,10 @@ public final class ExplainResponseBuilder {
                 names(nodes.fallbacks()));
     }
 
-    /** Returns the rounds of the request in their order, without those that were not necessary. */
+    /**
+     * Returns the rounds of the request in their order. Rounds that the request did not need are
+     * left out.
+     */
     private static List<ExplainResponse.Round> rounds(ReplicaAnswersReport rounds) {
         if (!rounds.steps().isEmpty()) {
             return rounds.steps().stream().map(ExplainResponseBuilder::round).toList();

@@ -32,7 +32,10 @@ record ListKeysRequest(
         HttpFields headers)
         implements KeyController.ReadRequest {
 
-    /** Keeps the answer short for someone who tries the route in a terminal. */
+    /**
+     * The default number of keys in a page. It keeps the answer short for someone who tries the
+     * route in a terminal.
+     */
     private static final int DEFAULT_LIMIT = 100;
 
     static ListKeysRequest of(RawRequest request, LocalNodeRingView ringView, ApiOptions options) {

@@ -49,8 +49,8 @@ public final class SiblingResponses {
     }
 
     /**
-     * Returns all values, as JSON or, if the client accepts {@code multipart/mixed}, as unchanged
-     * parts.
+     * Returns a 300 response with all values of the key. The body is JSON unless the client accepts
+     * {@code multipart/mixed}; in that format, each value is one part, with its bytes unchanged.
      */
     static BufferedResponse multipleChoices(ReadOutcome.Several several, HttpFields headers) {
         String accepted = headers.get("Accept");
@@ -85,7 +85,8 @@ public final class SiblingResponses {
     }
 
     private static byte[] parts(List<Cell.Live> values, String boundary) {
-        StringBuilder text = new StringBuilder(); // one character for each byte
+        // Each character of this text stands for one byte of the body.
+        StringBuilder text = new StringBuilder();
         for (Cell.Live value : values) {
             text.append("--" + boundary + "\r\nContent-Type: " + value.contentType())
                     .append(

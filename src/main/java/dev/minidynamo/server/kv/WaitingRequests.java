@@ -29,8 +29,9 @@ import java.util.function.Predicate;
 final class WaitingRequests {
 
     /**
-     * A few answers are enough, because the clients that wait for the same read have sent the same
-     * ETag, and differ at most in the content types that they accept.
+     * How many answers are cached for one outcome. A few are enough, because the clients that wait
+     * for the same read have sent the same ETag, and differ at most in the content types that they
+     * accept.
      */
     private static final int MAX_RECENT_ANSWERS = 4;
 
@@ -85,7 +86,8 @@ final class WaitingRequests {
      * megabytes of JSON for each client would stall the event loop. These clients are answered one
      * after the other, in one task of the loop.
      */
-    @SuppressWarnings("ReferenceEquality") // Equal outcomes can belong to different queries.
+    // Outcomes are compared by identity, because equal outcomes can belong to different queries.
+    @SuppressWarnings("ReferenceEquality")
     private <T> BufferedResponse sharedAnswer(
             T outcome, HttpFields headers, Function<T, BufferedResponse> toResponse) {
         if (outcome != recentOutcome) {

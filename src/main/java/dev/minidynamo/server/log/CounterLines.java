@@ -6,13 +6,16 @@ import org.slf4j.event.Level;
 
 /**
  * Logs the increases of one counter. The first increase is logged at once. If the counter keeps
- * growing, the next line waits until the counter stands still, or for a minute. So a long failure
- * does not use up, in its first seconds, all the lines that the {@link LineLimiter} allows at once.
- * And the last line about the failure is logged soon after the failure has ended.
+ * growing, the next line is logged when the counter stops growing, or after a minute at the latest.
+ * This keeps a long failure from using up the allowance of the {@link LineLimiter} in its first
+ * seconds. It also means that the last line about a failure appears soon after the failure has
+ * ended.
  */
 final class CounterLines {
 
-    /** A counter stands still if two samples in a row find no increase. */
+    /**
+     * The time without an increase after which a counter has stopped growing. It spans two samples.
+     */
     private static final long STILL_MILLIS = 1_500;
 
     private final LogLines lines;
@@ -32,6 +35,8 @@ final class CounterLines {
     }
 
     /**
+     * Takes a new sample of the counter, and logs the increase if a line is due.
+     *
      * @param recovering whether there was an outage lately; see {@link Counter.Kind#REPAIRS}
      */
     void check(Counter counter, boolean recovering, long nowMillis) {
@@ -63,7 +68,10 @@ final class CounterLines {
         }
     }
 
-    /** Says when the pending increase happened, unless it has just happened. */
+    /**
+     * Returns a phrase that says when the pending increase happened, or an empty text if it has
+     * only just happened.
+     */
     private String coveredTime(long nowMillis) {
         if (nowMillis - firstIncreaseMillis < LogLines.LATE_MILLIS) {
             return "";

@@ -27,8 +27,8 @@ final class HintLines {
     private long pauseMillis;
 
     /**
-     * Whether the line "No hints … are left" still has to be logged, because hints were kept or
-     * have ended during an outage since that line was last logged.
+     * Whether the line "No hints … are left" still has to be logged. It becomes due when hints are
+     * kept, or end, during an outage.
      */
     private boolean endIsDue;
 

@@ -4,7 +4,9 @@ package dev.minidynamo.server.log;
 final class LineLimiter {
     static final long INTERVAL_MILLIS = 60_000;
 
-    /** The beginnings and ends of three outages in a row are logged without delay. */
+    /**
+     * How many lines may be logged at once: enough for the beginnings and ends of three outages.
+     */
     private static final int BURST_LINES = 6;
 
     /** The time from which all {@link #BURST_LINES} lines are allowed at once again. */

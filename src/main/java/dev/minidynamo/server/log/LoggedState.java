@@ -26,7 +26,9 @@ final class LoggedState {
         return holds;
     }
 
-    /** Returns how long the state has lasted. Valid only after its end. */
+    /**
+     * Returns how long the state has lasted. The result is valid only after the state has ended.
+     */
     String duration() {
         return LogLines.duration(lastedMillis);
     }

@@ -33,7 +33,10 @@ public final class OutageLog {
 
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** After such a gap between two samples, the peers may have considered this node down. */
+    /**
+     * A gap of this length between two samples counts as an outage of this node, because its peers
+     * may have considered it down meanwhile.
+     */
     private static final long OWN_PAUSE_MILLIS = 3_000;
 
     /**

@@ -64,7 +64,7 @@ record OutageSample(
      * A counter whose increases are logged.
      *
      * @param subject the beginning of the line, which also identifies the counter
-     * @param underWay whether the counted work goes on, so that the line waits for its end
+     * @param underWay whether the counted work is still running; if so, the line is not logged yet
      */
     record Counter(Kind kind, String subject, long total, boolean underWay) {
 

@@ -33,8 +33,9 @@ public final class ConnectionLimiter implements Connection.Listener {
 
     /**
      * The time without traffic after which a connection counts as idle although its request is not
-     * finished. It is long enough for a wait for replicas or for a lost packet. It is limited so
-     * that the connections of stalled requests are closed before those of peers.
+     * finished. This time is long enough for slow replicas to answer, or for a lost packet to be
+     * sent again. Without such a limit, stalled requests would keep their connections while the
+     * connections of peers are closed.
      */
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
@@ -88,8 +89,9 @@ public final class ConnectionLimiter implements Connection.Listener {
     }
 
     /**
-     * Must be called for a request with the header {@code Expect}. Jetty counts its "100 Continue"
-     * as a response, so that this request and all later ones would seem to be answered.
+     * Records that a request with the header {@code Expect} gets the interim response "100
+     * Continue". Jetty counts that as a response. Without this call, the request and all later
+     * requests on its connection would therefore seem to be answered already.
      */
     public static void expectInterimResponse(Request request) {
         ConnectionMetaData attributes = request.getConnectionMetaData();

@@ -30,7 +30,10 @@ import java.util.List;
 /** A Jetty connector whose connections are served by the node's event loop. */
 public final class EventLoopConnector extends ServerConnector {
 
-    /** Keeps a client that sends without a pause from occupying the loop. */
+    /**
+     * How often one socket is read before other work gets its turn. The limit keeps a client that
+     * sends without a pause from occupying the event loop.
+     */
     private static final int MAX_READS_IN_A_ROW = 16;
 
     private final EventLoop loop;

@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Component
 final class EventLoopWatchdog {
 
-    /** Only waits of seconds are reported, so more checks would find nothing more. */
+    /**
+     * How often the event loop is checked. Only waits of several seconds are reported, so more
+     * frequent checks would gain nothing.
+     */
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     /** A loop that waits during this many checks in a row is blocked, not just delayed. */

@@ -16,13 +16,16 @@ import java.util.function.Supplier;
  */
 final class NodeStatusSampler {
 
-    /** Lets all metrics of one scrape share a sample. */
+    /** How long a sample is reused, so that all metrics of one scrape come from the same sample. */
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Longer than a pause of the garbage collector, which must not fail a health check. */
+    /**
+     * The event loop counts as hung if it has not answered for this long. The time is longer than a
+     * pause of the garbage collector, because such a pause must not fail a health check.
+     */
     private static final long HUNG_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Shorter than the second that Kubernetes waits for a probe. */
+    /** How long to wait for a sample; shorter than the second that Kubernetes waits for a probe. */
     private static final long TIMEOUT_MILLIS = 500;
 
     private final EventLoopCaller loopCaller;

@@ -45,7 +45,10 @@ final class BatchHttpHeaders {
         }
     }
 
-    /** Completes the header that was decoded from a batch. */
+    /**
+     * Returns {@code decoded}, the header from the body of a batch, with the fields from the HTTP
+     * headers added.
+     */
     static BatchHeader read(BatchHeader decoded, HttpFields fields) {
         DeadEntryCost cost =
                 switch (fields.get(DEAD_COST)) {

@@ -44,16 +44,24 @@ public final class HttpConnection implements AutoCloseable {
 
     public record Response(int status, HttpFields headers, byte[] body) {}
 
-    /** Shorter than the timeout of an operation, so that there is still time to ask a fallback. */
+    /**
+     * The timeout for connecting. It is shorter than the timeout of an operation, so that there is
+     * still time to ask a fallback.
+     */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
-    /** Above the largest answer that {@code ReplicationController} sends. */
+    /** The maximum size of an answer; more than {@code ReplicationController} ever sends. */
     private static final int MAX_RESPONSE_BYTES = 96 << 20;
 
-    /** Far above the headers of a node, with room for those of a proxy. */
+    /**
+     * The maximum size of the headers of an answer. A node sends far less, which leaves room for
+     * the headers that a proxy adds.
+     */
     private static final int MAX_HEAD_BYTES = 16 * 1024;
 
-    /** Holds a usual answer, so that one system call reads it. */
+    /**
+     * The size of the read buffer. A usual answer fits into it, and so needs only one system call.
+     */
     private static final int READ_BUFFER_BYTES = 32 * 1024;
 
     private final Socket socket;
@@ -62,13 +70,14 @@ public final class HttpConnection implements AutoCloseable {
     private final OutputStream out;
     private final byte[] buffer = new byte[READ_BUFFER_BYTES];
     private final ResponseReader reader = new ResponseReader();
-    private final HttpParser parser = new HttpParser(reader, MAX_HEAD_BYTES); // caches headers
+    // One parser is used for all answers, because it caches the headers that it has seen.
+    private final HttpParser parser = new HttpParser(reader, MAX_HEAD_BYTES);
     private boolean reusable = true;
     private int readTimeoutMillis;
 
     /**
-     * @param closable the socket that {@link #close} closes; with TLS the plain socket below,
-     *     because closing a TLS socket can block
+     * @param closable the socket that {@link #close} closes. With TLS, this is the underlying plain
+     *     socket, because closing a TLS socket can block
      */
     private HttpConnection(Socket socket, Socket closable) throws IOException {
         this.socket = socket;

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends requests to other nodes over HTTP. Each peer has one queue for cells that clients write,
- * one for lists, one for other urgent requests, such as reads and heartbeats, and one for
- * background work. Each queue has its own thread and connection. So a peer that hangs does not
- * delay requests to others, and hints and anti-entropy do not delay clients. Lists have their own
- * queue so that they do not delay reads. Also, an older release refuses a whole batch that contains
- * a list, and would otherwise refuse other requests along with it.
+ * Sends requests to other nodes over HTTP. There are four queues for each peer: for the writes of
+ * clients, for lists, for other urgent requests (such as reads and heartbeats), and for background
+ * work. Each queue has its own thread and connection. So a peer that hangs does not delay requests
+ * to others, and hints and anti-entropy do not delay clients. Lists have their own queue so that
+ * they do not delay reads. Also, an older release refuses a whole batch that contains a list, and
+ * would otherwise refuse other requests along with it.
  *
  * <p>Every request gets exactly one reply: from the peer, or a failure if the request could not be
  * sent or timed out. A POST whose requests have all timed out is aborted, so that a peer which

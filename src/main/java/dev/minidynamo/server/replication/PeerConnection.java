@@ -61,7 +61,9 @@ final class PeerConnection {
         /** There was no valid answer. Each request of the batch gets the reply {@code failure}. */
         record Unanswered(Reply failure) implements Result {}
 
-        /** Another node has answered in place of the peer, as {@code detail} says. */
+        /**
+         * A different node has answered at the peer's address. {@code detail} describes the mix-up.
+         */
         record Misdirected(String detail) implements Result {}
     }
 

@@ -44,20 +44,29 @@ final class PeerQueue {
      */
     private static final double EXPECTED_ANSWER_BYTES = 4 << 20;
 
-    /** Bounds the time for which one batch occupies the event loop of the peer. */
+    /**
+     * The maximum number of requests in a batch. It limits the time for which one batch occupies
+     * the event loop of the peer.
+     */
     private static final int MAX_BATCH_ITEMS = 1024;
 
     /** The approximate maximum size of a batch; a larger request is sent alone. */
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
-    /** Keeps the requests for a peer that hangs from filling the heap. */
+    /**
+     * The maximum size of the queue, so that the requests for a peer that hangs cannot fill the
+     * heap.
+     */
     private static final long MAX_QUEUE_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /** The expected size of a reply until the first answer has arrived. */
     private static final double INITIAL_REPLY_BYTES = 64;
 
-    /** The expected size rises at once after long replies, and falls by this factor per batch. */
+    /**
+     * The factor by which the expected size of a reply may fall with each batch. After long
+     * replies, in contrast, the expected size rises at once.
+     */
     private static final double REPLY_BYTES_DECAY = 0.8;
 
     private final NodeId peer;
@@ -139,7 +148,7 @@ final class PeerQueue {
 
     private void flush() {
         flushScheduled = false;
-        // The requests of a closed queue time out.
+        // A closed queue sends nothing more, so its remaining requests time out.
         while (inFlight.isEmpty() && !sender.isShutdown()) {
             List<PendingPeerRequest> requests = takeBatch();
             if (requests.isEmpty()) {

@@ -42,7 +42,10 @@ public final class ReplicationController {
     /** The maximum size of the answer to a batch. */
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
-    /** The longest timeout that a client may choose; no batch is kept longer. */
+    /**
+     * The longest time for which a batch waits for its replies. It equals the longest timeout that
+     * a client may choose.
+     */
     private static final int MAX_WAIT_MILLIS = 60_000;
 
     /**

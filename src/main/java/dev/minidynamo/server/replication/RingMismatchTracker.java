@@ -24,13 +24,18 @@ final class RingMismatchTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingMismatchTracker.class);
 
-    /** Rings differ for a moment during each change, which is not worth a warning. */
+    /**
+     * How long a peer has to refuse requests before a warning is logged. Rings differ for a moment
+     * during each change, and that is not worth a warning.
+     */
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> firstRefusalNanos = new TreeMap<>();
 
-    /** For a peer that refuses, a sentence about the other node that has answered in its place. */
+    /**
+     * The peers at whose address a different node has answered, each with a sentence that says so.
+     */
     private final Map<NodeId, String> misdirections = new TreeMap<>();
 
     /** For each peer about which a warning was logged, the line to log once the problem is over. */

@@ -21,7 +21,7 @@ final class DataDirectoryGuard {
     /** The size of a lock file with a process ID. */
     static final int LOCK_BYTES = 20;
 
-    /** Far larger than any node.json that a node writes. */
+    /** A larger node.json was not written by a node, whose own file is far smaller. */
     private static final int MAX_IDENTITY_BYTES = 1 << 16;
 
     /** The entries of a data directory that a node overwrites or deletes; see docs/formats.md. */
@@ -52,7 +52,7 @@ final class DataDirectoryGuard {
         try {
             Files.createFile(lock);
         } catch (FileAlreadyExistsException e) {
-            // The node has run before.
+            // The lock file exists already, because the node has run before.
         }
         // Entries are made private only if this user owns the directory. If another user owns it,
         // as with a container's volume, the permissions of the directory decide who has access.

@@ -27,12 +27,18 @@ final class DiskFullDetector {
      */
     private static final long MIN_FREE_BYTES = 8 << 20;
 
-    /** A C string has no length. This bound is far above the system's messages. */
+    /**
+     * The maximum number of bytes that are read of a C string, whose length is not known in
+     * advance. The system's error messages are far shorter.
+     */
     private static final int MAX_MESSAGE_LENGTH = 1024;
 
     private static final String ENGLISH_MESSAGE = "No space left on device";
 
-    /** The messages for ENOSPC, for EDQUOT on Linux and macOS, and of Windows. */
+    /**
+     * The error messages that mean a full disk: the English texts, including that of Windows, and
+     * the system's own texts for ENOSPC (28) and EDQUOT (122 on Linux, 69 on macOS).
+     */
     private static final List<String> DISK_FULL_MESSAGES =
             List.of(
                     ENGLISH_MESSAGE,

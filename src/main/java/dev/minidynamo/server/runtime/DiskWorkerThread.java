@@ -24,7 +24,10 @@ public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWorkerThread.class);
 
-    /** Lets the last sync finish, but keeps a disk that hangs from blocking the shutdown. */
+    /**
+     * How long {@link #close} waits for the thread. The time is enough for the last sync, and the
+     * limit keeps a disk that hangs from blocking the shutdown.
+     */
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private final ExecutorService thread;

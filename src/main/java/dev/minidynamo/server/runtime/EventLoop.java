@@ -41,7 +41,10 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      */
     private static final int MAX_BUSY_ROUNDS = 8;
 
-    /** Keeps a task that hangs from blocking the shutdown. */
+    /**
+     * How long {@link #close} waits for the thread, so that a task that hangs cannot block the
+     * shutdown.
+     */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Thread thread;

@@ -95,7 +95,10 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Keeps the node from writing into a directory that is no longer the one it has read. */
+    /**
+     * Throws if the data directory was deleted or replaced while the node ran. The node must not
+     * write into a directory other than the one from which it has loaded its data.
+     */
     private void requireSameDirectory() throws IOException {
         if (!leadsTo(root.resolve(DataDirectoryGuard.LOCK), lockKey)) {
             throw new IOException(root + " was deleted or replaced while the node ran");
@@ -370,7 +373,10 @@ public final class FileDisk implements Disk, AutoCloseable {
         private final Path path;
         private final FileChannel channel;
 
-        /** Null on Windows, where {@link PinnedFiles} keeps the file from being replaced. */
+        /**
+         * Detects that this file was deleted or replaced. Is null on Windows, where {@link
+         * PinnedFiles} prevents both.
+         */
         private final @Nullable ReplacedFileCheck replacement;
 
         private final Closeable pin;

@@ -20,7 +20,10 @@ import java.nio.file.attribute.FileTime;
  */
 final class ReplacedFileCheck {
 
-    /** On some file systems, changes within this time get the same timestamp. */
+    /**
+     * The coarsest resolution of file timestamps. On some file systems, changes within this time
+     * get the same timestamp.
+     */
     private static final long TIME_STEP_MILLIS = 2_000;
 
     /** What the check asks the file system. Tests imitate other file systems with it. */
@@ -60,8 +63,8 @@ final class ReplacedFileCheck {
     private volatile @Nullable Object key;
 
     /**
-     * The folder's time of last change when the file was last found in its place. While this time
-     * stays the same, the file need not be checked again.
+     * The modification time that the folder had when the file was last found in its place. As long
+     * as the folder still has this modification time, the file need not be checked again.
      */
     private volatile @Nullable FileTime checkedFolderTime;
 
