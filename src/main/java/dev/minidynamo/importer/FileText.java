@@ -23,8 +23,8 @@ import java.util.HexFormat;
 final class FileText extends Reader {
 
     /**
-     * The limit is larger than the largest value, because a record may be indented, and parsers
-     * read ahead.
+     * The maximum length of a record. It exceeds the largest value, because a record may be
+     * indented, and parsers read ahead.
      */
     private static final int MAX_RECORD_CHARS = KeyLimits.MAX_VALUE_BYTES + (1 << 20);
 
@@ -94,7 +94,7 @@ final class FileText extends Reader {
         return atEnd;
     }
 
-    /** Whether this line is the last one, and has no line end. */
+    /** Whether the text has ended in the line with this number, without a final line break. */
     boolean endsWithin(int lastLine) {
         return atEnd && line == lastLine;
     }

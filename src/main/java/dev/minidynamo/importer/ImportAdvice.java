@@ -21,7 +21,10 @@ import java.util.Set;
  */
 public final class ImportAdvice {
 
-    /** Enough for the charset, the separator, the header, the quotes and invalid records. */
+    /**
+     * How many further questions may follow one answer. This allows one each about the charset, the
+     * separator, the header, the quotes and invalid records.
+     */
     private static final int MAX_FURTHER_QUESTIONS = 5;
 
     /**
@@ -93,7 +96,8 @@ public final class ImportAdvice {
         } catch (InvalidInputException e) {
             question = e;
         }
-        // A further answer must not undo this one, except that it may choose another key.
+        // An answer to the further question must keep the options that were already chosen. Only
+        // the key may change.
         List<Answer> furtherAnswers =
                 ImportQuestion.answersOf(question).stream()
                         .filter(further -> further.options().includes(options.withoutKey()))

@@ -40,7 +40,10 @@ public final class ImportFile {
      */
     private static final int HEAD_BYTES = 256 << 10;
 
-    /** Enough to rule out most fields that are not unique. */
+    /**
+     * How many records are examined to find a key. They are enough to rule out most fields that are
+     * not unique.
+     */
     private static final int MAX_FIRST_RECORDS = 2_000;
 
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
@@ -197,7 +200,10 @@ public final class ImportFile {
         return layout.noun();
     }
 
-    /** Whether a key can be suggested without a guess about anything else. */
+    /**
+     * Whether the key is the only open question, so that a key can be suggested without a guess
+     * about the layout of the file.
+     */
     public boolean lacksOnlyKey() {
         return !export && layout.lacksOnlyKey();
     }
@@ -212,7 +218,10 @@ public final class ImportFile {
                 : options;
     }
 
-    /** Returns what has become of the lines that the {@link #entries} have passed so far. */
+    /**
+     * Returns the counts of the lines that did not simply become a key, as far as the {@link
+     * #entries} have been read.
+     */
     public LineLedger ledger() {
         return ledger;
     }
@@ -240,7 +249,10 @@ public final class ImportFile {
         return new FileText(in, charset, options);
     }
 
-    /** Reads the {@link #fields} of the first valid records, instead of the {@link #entries}. */
+    /**
+     * Reads the first valid records, and returns the values of their {@link #fields}. This consumes
+     * the file, so {@link #entries} cannot be called afterwards.
+     */
     List<Map<String, String>> firstRecords() throws IOException {
         requireSettled();
         List<Map<String, String>> records = new ArrayList<>();

@@ -63,7 +63,9 @@ public record ImportOptions(Map<ImportOption, List<String>> given) {
         return given.getOrDefault(option, List.of("")).getFirst();
     }
 
-    /** Returns the fields whose texts, joined with slashes, complete the key. */
+    /**
+     * Returns the fields from which a record's key is built. Their values are joined with slashes.
+     */
     public List<String> keyFields() {
         return given.getOrDefault(ImportOption.KEY, List.of());
     }

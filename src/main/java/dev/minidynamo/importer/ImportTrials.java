@@ -63,7 +63,7 @@ public final class ImportTrials {
     private final boolean firstWins;
     private final Supplier<ImportCheck.Visitor> visitors;
 
-    /** The result of the last pass; null if that has failed. */
+    /** The result of the last pass over the file; null if that pass has failed. */
     private @Nullable Result last;
 
     /**

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  */
 final class JsonLayout implements RecordLayout {
 
-    /** More answers would not fit into a message. */
+    /**
+     * The maximum number of paths or names that a question offers. More would not fit into a
+     * message.
+     */
     private static final int MAX_ANSWERS = 3;
 
     /** The name of the array that has the records of a GeoJSON layer. */
@@ -162,8 +165,8 @@ final class JsonLayout implements RecordLayout {
             places.addAll(hasKey("") ? List.of("") : List.of());
             return whichOf(places, options);
         }
-        // There is nothing to ask. The reader of the records reports a record without the key, and
-        // JSON that it cannot parse.
+        // There is nothing to ask here. If a record lacks the key, or if the JSON is invalid, the
+        // reader of the records reports that later.
         if (options.has(ImportOption.KEY) && (!alone || hasKey(path) || names.isEmpty())) {
             return null;
         }

@@ -65,7 +65,10 @@ final class JsonRecords implements RecordReader {
         this.ledger = ledger;
     }
 
-    /** Whether these bytes have a whole object, and the beginning of another one after it. */
+    /**
+     * Whether these bytes contain a complete JSON object, followed by the beginning of a second
+     * object.
+     */
     static boolean hasSecondObject(byte[] head, int length) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), head, 0, length)) {
             return parser.nextToken() == JsonToken.START_OBJECT
@@ -119,8 +122,8 @@ final class JsonRecords implements RecordReader {
     }
 
     /**
-     * Handles the value that begins at this token. Returns it if it is at the place of the records,
-     * and otherwise returns null.
+     * Handles the JSON value that begins at this token. Returns the value as a record if it lies
+     * where the records are, and otherwise returns null.
      */
     private @Nullable Item enter(JsonToken token) {
         Level parent = levels.peek();

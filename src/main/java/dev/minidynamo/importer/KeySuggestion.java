@@ -22,19 +22,22 @@ public final class KeySuggestion {
 
     private static final Pattern USUAL_NAME = Pattern.compile("(?i)id|key|code|pk");
 
-    /** A key of more fields is not useful. */
+    /** The maximum number of fields in a suggested key. A key with more fields is not useful. */
     private static final int MAX_FIELDS = 4;
 
-    /** Bounds the work for a very wide table. */
+    /**
+     * The maximum number of fields that are considered for the key. It limits the work for a very
+     * wide table.
+     */
     private static final int MAX_CANDIDATES = 100;
 
     /** The maximum number of keys that are tried. Each trial can cost a pass over the file. */
     private static final int MAX_TRIALS = 5;
 
-    /** A longer text, or one of several lines, is of no use as a key. */
+    /** Matches a text that is useful as a key: it has one line, and is not too long. */
     private static final Pattern USEFUL_TEXT = Pattern.compile("\\P{Cc}{1,200}");
 
-    /** Ends the trial of a key. */
+    /** Thrown to end the trial of a candidate key as soon as two records have the same key. */
     private static final class RepeatedKeyException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

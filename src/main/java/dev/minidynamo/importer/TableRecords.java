@@ -55,7 +55,7 @@ final class TableRecords implements RecordReader {
     private int expectedCells;
 
     /**
-     * @param rows begins with the header, if there is one
+     * @param rows the rows of the table, beginning with the header if there is one
      * @param expectsRemarks whether a row with the right number of cells can be a remark
      */
     TableRecords(

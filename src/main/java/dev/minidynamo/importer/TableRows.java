@@ -26,7 +26,9 @@ import java.util.regex.Pattern;
 /** Reads the rows of a table, with the lines that they take. */
 final class TableRows {
 
-    /** The maximum number of columns in a spreadsheet. */
+    /**
+     * The maximum number of cells in a row, which is the most columns that a spreadsheet can have.
+     */
     private static final int MAX_CELLS = 16_384;
 
     private static final CsvMapper CSV = new CsvMapper();
@@ -87,8 +89,10 @@ final class TableRows {
     private int nextLine;
 
     /**
-     * @param firstLine the lines before it are passed over, whatever their quotes
-     * @param trimmed whether the blanks around a cell and its quotes are not part of it
+     * @param firstLine the line at which reading begins; earlier lines are skipped without being
+     *     parsed
+     * @param trimmed whether to remove the blanks around each cell, including blanks outside its
+     *     quotes
      */
     TableRows(
             Reader text,
@@ -167,8 +171,9 @@ final class TableRows {
     }
 
     /**
-     * Doubles each backslash that escapes neither a quote nor a backslash. The library would drop
-     * it, and so change a path or MySQL's mark for null.
+     * Doubles each backslash that escapes neither a quote nor a backslash. The CSV parser would
+     * otherwise drop such a backslash, and so change a Windows path, or {@code \N}, which MySQL
+     * writes for null.
      */
     private static final class OtherBackslashesKept extends FilterReader {
 

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  */
 record TableSample(char separator, List<Row> rows, boolean regular) {
 
-    /** Enough rows to get past long remarks. */
+    /**
+     * The maximum number of rows in a sample. It is enough to get past long remarks above the
+     * table.
+     */
     private static final int MAX_ROWS = 2_000;
 
     /**
@@ -60,7 +63,8 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
                         && haveSameLength(rows)
                         && rows.getFirst().cells().size() > 1
                         && isAtEnd(text)) {
-                    return new TableSample(separator, rows, true); // cut off within quotes
+                    // The text ends within a quoted cell, so it was probably just cut off there.
+                    return new TableSample(separator, rows, true);
                 }
                 valid = false;
                 // Skips the row. Either this separator is the wrong one, or the quotes are invalid,
@@ -132,7 +136,9 @@ record TableSample(char separator, List<Row> rows, boolean regular) {
         return usual(row -> row.cells().size());
     }
 
-    /** Returns the number of rows that have the usual number of cells, if that exceeds 1. */
+    /**
+     * Returns how many rows have the usual number of cells. Rows with only one cell never count.
+     */
     long regularRows() {
         int columns = columns();
         return splitRows().filter(row -> row.cells().size() == columns).count();
