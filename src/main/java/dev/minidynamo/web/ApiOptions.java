@@ -23,7 +23,10 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
     public record Limits(
             int maxValueBytes, int maxOperations, long maxBufferedBytes, int maxConnections) {
 
-        /** Enough to keep the disk and the peers busy; more operations would only wait longer. */
+        /**
+         * The maximum number of concurrent operations. It is enough to keep the disk and the peers
+         * busy; more operations would only wait longer.
+         */
         private static final int MAX_OPERATIONS = 512;
 
         /**
@@ -37,10 +40,16 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
         /** The heap that a connection uses while a request is arriving. */
         private static final int CONNECTION_BYTES = 48 * 1024;
 
-        /** Leaves room for the peers, a dashboard and some clients with the smallest heap. */
+        /**
+         * The limit on connections is at least this, even with the smallest heap. That leaves room
+         * for the peers, a dashboard and some clients.
+         */
         private static final int MIN_CONNECTIONS = 128;
 
-        /** Bounds the time for which {@code ConnectionLimiter} occupies the event loop. */
+        /**
+         * The limit on connections is at most this, so that the checks of {@code ConnectionLimiter}
+         * do not occupy the event loop for long.
+         */
         private static final int MAX_CONNECTIONS = 8192;
 
         /**
@@ -84,16 +93,24 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
     public record Timeouts(
             int operationMillis, int headerMillis, int bodyMillis, long drainMillis) {
 
-        /** Leaves time to ask a fallback after an owner has not answered. */
+        /**
+         * The default timeout of an operation. It leaves time to ask a fallback after an owner has
+         * not answered.
+         */
         private static final int OPERATION_MILLIS = 2_000;
 
-        /** Ample for a slow network; frees the connection of a client that sends nothing. */
+        /**
+         * The default timeout for headers. It is ample for a slow network, and frees the connection
+         * of a client that sends nothing.
+         */
         private static final int HEADER_MILLIS = 20_000;
 
-        /** Lets a value of one mebibyte through a link of 20 KB/s. */
+        /** The default timeout for a body. It is enough to send a value of 1 MiB at 20 KB/s. */
         private static final int BODY_MILLIS = 60_000;
 
-        /** Only a node behind a load balancer needs a drain. */
+        /**
+         * By default, a node stops without a drain, which only a node behind a load balancer needs.
+         */
         private static final long DRAIN_MILLIS = 0;
 
         public static final Timeouts DEFAULT =

@@ -47,10 +47,10 @@ public final class ConditionalRequests {
      * Returns the {@code Last-Modified} date of a value, in whole seconds. Clients send it back to
      * ask whether the value has changed.
      *
-     * <p>Two versions can be written within the same second. So a value first has the date at which
-     * its second began. If a client sends this date, the answer is always that the value has
-     * changed. Once the second has passed on every clock, the value has the date at which its
-     * second ended. Only this date can get the answer "not changed". For example, a value written
+     * <p>Two versions can be written within the same second. So at first, the date of a value is
+     * the time of its write, rounded down. If a client sends this date, the answer is always that
+     * the value has changed. Once the second has passed on every clock, the date is the end of that
+     * second instead. Only this date can get the answer "not changed". For example, a value written
      * at second 10.3 has the date 10 until second 12, and the date 11 from then on.
      */
     public static long lastModifiedMillis(long writtenMillis, long nowMillis) {

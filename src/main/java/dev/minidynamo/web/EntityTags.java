@@ -21,7 +21,10 @@ record EntityTags(List<String> sent) {
     private static final String ANY = "*";
     private static final String WEAK = "W/";
 
-    /** curl sends an empty tag after a response without an {@code ETag}. */
+    /**
+     * The forms of an empty tag, which is ignored. curl sends such a tag after a response without
+     * an {@code ETag}.
+     */
     private static final List<String> EMPTY = List.of("", "\"\"", WEAK + "\"\"");
 
     /** One element of the list. A comma between quotes belongs to its tag (RFC 9110, §8.8.3). */

@@ -51,7 +51,10 @@ public final class HostAndOriginCheck {
         return names.contains(host) || IP_ADDRESS.matcher(host).matches();
     }
 
-    /** Returns the answer to a page that may not use {@code /kv}. */
+    /**
+     * Returns the 403 error for a request to {@code /kv} from a web page whose origin is not
+     * allowed.
+     */
     public static ProblemException refusalOfKeys(String origin) {
         String advice =
                 origin.equals("null")

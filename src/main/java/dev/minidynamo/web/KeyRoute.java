@@ -42,8 +42,8 @@ public final class KeyRoute {
                     "wait");
 
     /**
-     * The parameters of all requests. Those of a delete and of a batch are all contained in these
-     * three lists.
+     * All query parameters of {@code /kv}. Deletes and batches have no parameters beyond those of
+     * puts, gets and lists.
      */
     private static final List<String> ALL_PARAMETERS =
             Stream.of(PUT_PARAMETERS, GET_PARAMETERS, LIST_PARAMETERS)

@@ -27,7 +27,10 @@ public final class ProblemException extends RuntimeException {
 
     public static final String RETRY_AFTER = "Retry-After";
 
-    /** Enough to recognise a text, and keeps the answer to a long one short. */
+    /**
+     * The maximum length of a client's text that an error quotes. It is enough to recognise the
+     * text, and keeps the answer short.
+     */
     private static final int MAX_EXCERPT_CHARS = 200;
 
     private static final long serialVersionUID = 1L;
@@ -91,7 +94,7 @@ public final class ProblemException extends RuntimeException {
                 .withOutcome(RequestOutcome.REJECTED, List.of());
     }
 
-    /** Returns as much of a client's text as an error may repeat. */
+    /** Returns a text from the client for quoting in an error, shortened if it is long. */
     public static String excerpt(@Nullable String sent) {
         String text = String.valueOf(sent);
         return text.codePointCount(0, text.length()) <= MAX_EXCERPT_CHARS

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 public final class QueryParameters {
 
     /**
-     * The timeout is limited, because an operation holds one of the node's limited permits until it
-     * ends.
+     * The longest timeout that a client may choose. There is a maximum, because an operation holds
+     * one of the node's limited permits until it ends.
      */
     private static final int MAX_TIMEOUT_MILLIS = CoordinatorOptions.MAX_TIMEOUT_MILLIS;
 
@@ -48,7 +48,10 @@ public final class QueryParameters {
     private final Map<String, byte[]> parameters = new TreeMap<>();
     private @Nullable ProblemException malformed;
 
-    /** Parses a query string as it was sent. Only {@link #accept} refuses an invalid one. */
+    /**
+     * Parses a query string as it was sent. An invalid query is not refused here, but later by
+     * {@link #accept}.
+     */
     public QueryParameters(@Nullable String raw) {
         this.raw = raw;
         this.sent = (raw == null ? "" : raw).split("&", -1);
@@ -73,7 +76,10 @@ public final class QueryParameters {
         }
     }
 
-    /** Returns this query; refuses it if it is malformed, or has any other parameter. */
+    /**
+     * Returns this query. Throws a {@link ProblemException} if the query is malformed, or has a
+     * parameter that is not among {@code accepted}.
+     */
     public QueryParameters accept(List<String> accepted) {
         for (String name : names) {
             if (!accepted.contains(name)) {
@@ -95,7 +101,10 @@ public final class QueryParameters {
         return raw;
     }
 
-    /** Whether the query has {@code key=}, without percent-encoding. It need not be valid. */
+    /**
+     * Whether the query has a parameter whose name, as it was sent, is exactly {@code key}. This
+     * also works for an invalid query.
+     */
     boolean namesKey() {
         for (String parameter : sent) {
             if (parameter.startsWith("key=")) {

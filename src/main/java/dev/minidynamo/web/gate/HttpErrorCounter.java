@@ -71,7 +71,8 @@ public final class HttpErrorCounter
             server.setRequestLog(counter);
         } else {
             server.setRequestLog(new RequestLog.Collection(accessLog, counter));
-            server.addBean(accessLog); // the collection does not start it
+            // RequestLog.Collection does not start the access log, so the server has to start it.
+            server.addBean(accessLog);
         }
     }
 

@@ -28,7 +28,10 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
     private static final String ALLOWED_ATTRIBUTE = KeyOriginsHandler.class.getName();
     private static final String REFERRED_ATTRIBUTE = ALLOWED_ATTRIBUTE + ".referred";
 
-    /** Saves most preflight requests. The origin of each later request is still checked. */
+    /**
+     * How long a browser may cache the answer to a preflight request, which saves most such
+     * requests. The origin of each later request is still checked.
+     */
     private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
 
     private final List<String> origins;
@@ -46,7 +49,10 @@ public final class KeyOriginsHandler extends CrossOriginHandler {
         setPreflightMaxAge(PREFLIGHT_MAX_AGE);
     }
 
-    /** Puts a handler before all others of a server, unless there are no origins. */
+    /**
+     * Adds this handler in front of all other handlers of a server. Does nothing if {@code origins}
+     * is empty.
+     */
     public static void install(Server server, List<String> origins, Predicate<String> isKeyPath) {
         if (!origins.isEmpty()) {
             server.insertHandler(new HeaderKeeper());

@@ -50,7 +50,9 @@ public abstract class RequestGate extends Handler.Wrapper {
                             .getHttpConfiguration();
             http.setUriCompliance(ANY_KEY);
             http.setHeaderCacheCaseSensitive(true); // keeps the case of content types
-            http.setFormEncodedMethods("POST"); // "curl -X PUT -d" declares its value as a form
+            // Only the body of a POST is a form. "curl -X PUT -d" also declares a form, but its
+            // body is the value to store.
+            http.setFormEncodedMethods("POST");
             SecureRequestCustomizer tls = http.getCustomizer(SecureRequestCustomizer.class);
             if (tls != null) {
                 // Probes and proxies use names that the certificate lacks. Each server has its own
