@@ -42,7 +42,10 @@ final class ChildProcess implements RunningNode {
         return process.pid();
     }
 
-    /** The handle asks the operating system, while {@link Process#isAlive} may lag behind. */
+    /**
+     * Also asks the process handle, which asks the operating system, because {@link
+     * Process#isAlive} may notice the end of the process late.
+     */
     @Override
     public boolean isAlive() {
         return process.isAlive() && process.toHandle().isAlive();

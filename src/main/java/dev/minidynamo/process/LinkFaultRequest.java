@@ -6,7 +6,10 @@ import dev.minidynamo.store.model.NodeId;
 public record LinkFaultRequest(
         NodeId a, NodeId b, boolean drop, int delayMillis, int lossPercent, int seconds) {
 
-    /** Long enough for a demonstration; a forgotten fault then ends by itself. */
+    /**
+     * The longest duration of a fault. It is enough for a demonstration, and a forgotten fault then
+     * ends by itself.
+     */
     private static final int MAX_SECONDS = 600;
 
     public LinkFaultRequest {

@@ -35,16 +35,24 @@ import java.util.regex.Pattern;
  */
 public final class NodeProcess implements NodeProcessControl {
 
-    /** Short, because a single crash is the usual case. */
+    /**
+     * The delay before the first restart. It is short, because a node usually crashes only once.
+     */
     static final long FIRST_BACKOFF_MILLIS = 500;
 
-    /** A node that keeps crashing uses little processor time, yet returns soon after a repair. */
+    /**
+     * The longest delay before a restart. With this delay, a node that keeps crashing uses little
+     * processor time, yet returns soon after the cause is fixed.
+     */
     static final long MAX_BACKOFF_MILLIS = 30_000;
 
-    /** A pause that somebody has forgotten ends by itself. */
+    /** The time after which a paused node is resumed, in case the user has forgotten it. */
     static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
-    /** A process that has run for so long is not in a loop of failed starts. */
+    /**
+     * If a process has run for this long before it ends, it is not in a loop of failed starts, and
+     * the delay before its restart is reset.
+     */
     private static final long STABLE_MILLIS = 30_000;
 
     /** Exit statuses above this value mean that a signal ended the process. */
@@ -53,7 +61,10 @@ public final class NodeProcess implements NodeProcessControl {
     /** The time that a node has to stop after its drain. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
-    /** A signal usually acts at once. This leaves room for a busy machine. */
+    /**
+     * How long to wait for a signal to take effect. A signal usually acts at once, but a busy
+     * machine can delay it.
+     */
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     /**

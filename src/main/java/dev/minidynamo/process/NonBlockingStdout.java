@@ -25,13 +25,19 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NonBlockingStdout extends OutputStream {
 
-    /** Thousands of log lines, but only a small part of the heap. */
+    /**
+     * The most output that may wait for the terminal; further output is dropped. This is thousands
+     * of log lines, but only a small part of the heap.
+     */
     static final int MAX_WAITING_BYTES = 1 << 20;
 
-    /** Ample for a working terminal, and too short for peers to suspect this node. */
+    /**
+     * How long a write waits for the terminal. The time is ample for a working terminal, and too
+     * short for peers to suspect this node.
+     */
     private static final long TIMEOUT_MILLIS = 200;
 
-    /** Holds a whole log line, so that it is passed on in one piece. */
+    /** The size of the buffer. A whole log line fits into it, and so is passed on in one piece. */
     private static final int BUFFER_BYTES = 8192;
 
     private final OutputStream terminal;

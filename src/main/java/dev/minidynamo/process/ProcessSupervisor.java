@@ -29,13 +29,16 @@ import java.util.function.UnaryOperator;
  */
 public final class ProcessSupervisor implements AutoCloseable {
 
-    /** Short enough for the page to show the end of a process without a visible delay. */
+    /**
+     * How often each node is checked: often enough for the dashboard to show the end of a process
+     * without a visible delay.
+     */
     private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
-    /** Gives a node that has left the ring time to end by itself. */
+    /** How long a node that has left the ring gets to end by itself before it is stopped. */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Bounds the memory if a node fails again and again. */
+    /** How many past events are kept. The limit saves memory if a node fails again and again. */
     private static final int MAX_EVENTS = 500;
 
     private final List<NodeProcessControl> nodes = new CopyOnWriteArrayList<>();

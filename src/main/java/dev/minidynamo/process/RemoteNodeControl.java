@@ -18,10 +18,16 @@ import java.util.function.Consumer;
  */
 final class RemoteNodeControl implements NodeProcessControl {
 
-    /** An agent knows the state of its node, and answers at once. */
+    /**
+     * How long to wait for the state of a node. The time is short, because an agent knows this
+     * state and answers at once.
+     */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** An agent answers only when the action has taken effect. */
+    /**
+     * How long to wait for the answer to an action. The time is long, because an agent answers only
+     * when the action has taken effect.
+     */
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterConfig.Member member;

@@ -28,7 +28,10 @@ public record BenchResult(
      */
     private static final double MIN_RISE = 1.1;
 
-    /** In a shorter run, a single pause of the garbage collector would look like a rise. */
+    /**
+     * The shortest run for which a rise in throughput is reported. In a shorter run, a single pause
+     * of the garbage collector would look like a rise.
+     */
     private static final double MIN_SECONDS_FOR_RISE = 2;
 
     /**

@@ -23,13 +23,16 @@ final class LoadClient extends Thread {
      */
     private static final long STALE_CHECK_AFTER_NANOS = 500_000_000;
 
-    /** A dead node refuses at once. Without a pause, its clients would use a whole processor. */
+    /**
+     * The pause after a failed request. A dead node refuses connections at once, so without a
+     * pause, its clients would use a whole processor.
+     */
     private static final long ERROR_BACKOFF_NANOS = 10_000_000;
 
-    /** Far longer than a healthy node needs for an answer. */
+    /** An answer counts as late after this time, which is far longer than a healthy node needs. */
     private static final long LATE_AFTER_NANOS = 1_000_000_000;
 
-    /** Enough for any 64-bit number, so that all keys have the same length. */
+    /** The number of digits in a key. Any 64-bit number fits, so all keys have the same length. */
     private static final int KEY_DIGITS = 20;
 
     private static final int NOT_FOUND = 404;

@@ -28,13 +28,20 @@ public final class LoadRun {
 
     public static final Pattern KEY = Pattern.compile("user\\d{20}");
 
-    /** Slow enough to read the changing figures. */
+    /**
+     * The time between two reports of progress. It is long enough for the user to read the figures.
+     */
     private static final long PROGRESS_INTERVAL_MILLIS = 500;
 
-    /** A histogram needs an upper bound. Two minutes leave room for a long stall. */
+    /**
+     * The highest latency that the histograms can record. Two minutes leave room for a long stall.
+     */
     private static final long MAX_MICROS = 120_000_000;
 
-    /** An error of 0.1%, far less than the difference between two runs. */
+    /**
+     * The precision of the histograms. Three digits mean an error of 0.1%, which is far less than
+     * the difference between two runs.
+     */
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** The phases of a run. Results count only during MEASURE. */
@@ -159,7 +166,10 @@ public final class LoadRun {
         return BenchResult.of(this, errors, seconds, rise);
     }
 
-    /** Begins a paced phase, and returns the {@link System#nanoTime} of its beginning. */
+    /**
+     * Restarts the schedule of the requests and begins a phase. Returns the {@link System#nanoTime}
+     * of its beginning.
+     */
     private long begin(Phase next) {
         pacer.start();
         phase = next;

@@ -15,7 +15,10 @@ final class RequestPacer {
     /** The result of {@link #next} if no request became due within a few milliseconds. */
     static final long NOT_YET = Long.MIN_VALUE;
 
-    /** Short, so that a waiting client soon notices the end of the run. */
+    /**
+     * The longest time for which {@link #next} waits. It is short, so that a waiting client soon
+     * notices the end of the run.
+     */
     private static final long MAX_WAIT_NANOS = 5_000_000;
 
     private final double nanosBetween;

@@ -204,7 +204,10 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         return expanded;
     }
 
-    /** Prints a warning as a part of the text, or keeps it for the JSON. */
+    /**
+     * Prints a warning on the standard output, as part of the result. If JSON was requested, the
+     * warning goes into the JSON instead.
+     */
     final void warnInResult(String text) {
         warnings.add(text);
         printEscaped(text);
@@ -235,7 +238,8 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                     @Override
                     public void onState(ServerAnswer answer) throws IOException {
                         printer.print(answer);
-                        if (out().checkError() || System.out.checkError()) { // flushes both
+                        // checkError() also flushes each of the two streams.
+                        if (out().checkError() || System.out.checkError()) {
                             throw new IOException("the standard output could not be written");
                         }
                     }
@@ -255,7 +259,9 @@ abstract class AbstractClientCommand implements Callable<Integer> {
                 };
         try {
             new KeyWatch(nodes, path, listener).run();
-            return FAILED; // the reader has ended; same status as after a failed write
+            // The reader of the output has ended. The exit status is the same as if writing to the
+            // output had failed.
+            return FAILED;
         } catch (IOException output) {
             return StandardOutput.statusAfterError();
         }

@@ -67,7 +67,8 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
         }
         if (!response.ok()) {
             int status = reportRefusal(response);
-            if (!json && !response.context().isEmpty()) { // the user cannot see the header
+            // The context is in a response header, which the user cannot see.
+            if (!json && !response.context().isEmpty()) {
                 printError("to retry, run the command again with --context=" + response.context());
             }
             return status;

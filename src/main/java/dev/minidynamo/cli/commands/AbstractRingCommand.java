@@ -15,7 +15,10 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
 
     static final String RING = "/admin/ring";
 
-    /** Keeps the progress bar moving, with little load on nodes that are copying keys. */
+    /**
+     * How often the progress is requested: often enough to keep the progress bar moving, with
+     * little load on nodes that are copying keys.
+     */
     private static final long POLL_INTERVAL_MILLIS = 500;
 
     @Mixin final ClientOptions nodes = new ClientOptions();

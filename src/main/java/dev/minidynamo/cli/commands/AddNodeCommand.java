@@ -87,9 +87,10 @@ final class AddNodeCommand extends AbstractRingCommand {
     }
 
     /**
-     * Fails if the command would start a node on the default dashboard although {@code --url} is
-     * given, or ask the default node for a plan although {@code --dashboard} is given. The default
-     * address may belong to another cluster.
+     * Fails if the user has named one server, but the command would contact the default address of
+     * another, which may belong to a different cluster. There are two cases: starting a node asks
+     * the dashboard, but only {@code --url} is given; or a dry run asks a node, but only {@code
+     * --dashboard} is given.
      */
     private void requireSameCluster() {
         if (!dryRun && isGiven("--url") && !isGiven("--dashboard")) {

@@ -75,7 +75,7 @@ final class ChosenPrefixes implements Predicate<byte[]> {
 
     private final List<Prefix> prefixes;
 
-    /** Without prefixes, it selects every key. */
+    /** Selects the keys that have one of these prefixes, or every key if the list is empty. */
     ChosenPrefixes(List<String> texts) {
         prefixes = texts.stream().map(Prefix::new).toList();
     }

@@ -22,8 +22,8 @@ class ClientOptions {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * The attempts of a command for many keys. They are a second apart, so together they take about
-     * half a minute.
+     * How often a command for many keys attempts each request. The attempts are a second apart, so
+     * together they take about half a minute.
      */
     static final int MAX_ATTEMPTS = 30;
 
@@ -75,7 +75,10 @@ class ClientOptions {
             return new CommandClient(urls, timeout, token()).forKeys(1);
         }
 
-        /** Returns a client that also goes on after a 503, until it has asked each address. */
+        /**
+         * Returns a client that tries the next address even after a 503, until it has tried each
+         * address.
+         */
         KeyClient readingClient() {
             return new CommandClient(urls, timeout, token()).forKeys(urls.size());
         }

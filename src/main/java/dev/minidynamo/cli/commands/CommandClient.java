@@ -29,14 +29,14 @@ final class CommandClient {
 
     static final int NOT_FOUND = 404;
 
-    /** Follows the message that no node has answered. */
+    /** The advice that is appended to the message that no node has answered. */
     static final String NODE_ADVICE =
             " Check that the node is running, or name another node with --url.";
 
     private static final String DASHBOARD_ADVICE =
             " Check that the dashboard is running at this address.";
 
-    /** About five lines of a terminal. */
+    /** The maximum length of a value that is shown: about five lines of a terminal. */
     private static final int MAX_SHOWN_LENGTH = 400;
 
     private final NodeClient http;
@@ -115,7 +115,8 @@ final class CommandClient {
             if (noAnswer.kind() != ClientException.Kind.UNREACHABLE) {
                 throw AbstractClientCommand.toCommandException(noAnswer);
             }
-            // The message about a server of the wrong kind already says what to do.
+            // No advice is added if a server of the wrong kind has answered, because the message
+            // about that server already says what to do.
             String advice = call.forDashboard() ? DASHBOARD_ADVICE : NODE_ADVICE;
             throw new CommandException(
                     AbstractClientCommand.UNREACHABLE,

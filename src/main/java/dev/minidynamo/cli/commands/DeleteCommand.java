@@ -31,7 +31,10 @@ import java.util.stream.Stream;
                         + " shows which keys it will delete, and asks.")
 public final class DeleteCommand extends AbstractKeyCommand {
 
-    /** As many as fit into two lines of a terminal. */
+    /**
+     * The maximum number of folders and keys that are shown: as many as fit into two lines of a
+     * terminal.
+     */
     private static final int MAX_NAMES_SHOWN = 6;
 
     @Option(
@@ -94,7 +97,8 @@ public final class DeleteCommand extends AbstractKeyCommand {
                     (context != null ? "--context" : "--if-match")
                             + " applies to a single KEY; leave it out with --prefix or --all.");
         }
-        if ("".equals(prefix)) { // probably a variable that is not set
+        // An empty prefix probably comes from a shell variable that is not set.
+        if ("".equals(prefix)) {
             throw new CommandException("the prefix is empty; to delete all keys, use --all.");
         }
         return deleteMany(Objects.requireNonNullElse(prefix, ""));

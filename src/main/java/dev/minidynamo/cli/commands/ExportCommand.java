@@ -70,7 +70,7 @@ public final class ExportCommand extends AbstractClientCommand {
 
     private long written;
 
-    /** Printed after the progress line is gone. */
+    /** The warnings and notes for the user. They are printed after the progress line is gone. */
     private final List<String> remarks = new ArrayList<>();
 
     @Override
@@ -146,8 +146,9 @@ public final class ExportCommand extends AbstractClientCommand {
                 records -> progress.text(records + " records read, " + written + " keys exported");
         try (FolderExport export =
                 new FolderExport(folders, AbstractKeyCommand.utf8(prefix), onRead)) {
-            // If keys are missing, a stream is still written, because its lines can be used. A file
-            // is not written then, because it would be deleted as incomplete.
+            // If keys are missing, an export to a stream still runs, because its lines can be used.
+            // An export to a file is skipped unless the user accepts a partial export, because the
+            // file would be deleted as incomplete.
             if (partial || !toFile || export.gaps().isEmpty()) {
                 export.run(line -> write(line, out, progress));
                 remarks.addAll(export.notes());

@@ -37,7 +37,7 @@ final class FolderExport implements AutoCloseable {
 
     private static final long MIN_BYTES_FOR_KEYS = 4 << 20;
 
-    /** A damaged disk can have thousands of such files. */
+    /** The maximum number of damaged files that are named. A damaged disk can have thousands. */
     private static final int MAX_DAMAGED_FILES_SHOWN = 10;
 
     private final List<Path> given;

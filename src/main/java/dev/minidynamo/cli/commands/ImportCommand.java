@@ -89,7 +89,8 @@ public final class ImportCommand extends AbstractClientCommand {
 
     @Override
     int run() {
-        if (only.contains("")) { // probably a variable that is not set
+        // An empty prefix probably comes from a shell variable that is not set.
+        if (only.contains("")) {
             throw new CommandException("--only is empty; to import all keys, leave it out.");
         }
         file = resolveHome(file);

@@ -16,13 +16,15 @@ final class ProgressLine implements AutoCloseable {
 
     private static final String CLEAR = "\r\u001b[K";
 
-    /** Leaves most of a line of 80 characters for the text. */
+    /** The width of the bar. It leaves most of a line of 80 characters for the text. */
     private static final int WIDTH = 20;
 
     private final PrintStream out;
     private final boolean terminal;
 
-    /** Creates a line on the standard error output, which stays open. */
+    /**
+     * Creates a progress line on the standard error. Closing the line does not close that stream.
+     */
     ProgressLine(boolean terminal) {
         this(System.err, terminal);
     }

@@ -21,7 +21,10 @@ import java.util.List;
                         + " scenario passed.")
 public final class ScenarioCommand extends AbstractClientCommand {
 
-    /** Steps take seconds, so each is shown without a noticeable delay. */
+    /**
+     * How often the state of the scenario is requested. Steps take seconds, so each step is shown
+     * without a noticeable delay.
+     */
     private static final long POLL_INTERVAL_MILLIS = 500;
 
     /** The names of the scenarios, for help and completion; a newer dashboard may have others. */
@@ -88,7 +91,8 @@ public final class ScenarioCommand extends AbstractClientCommand {
     }
 
     /**
-     * Prints the steps that have ended since the last call, and returns how many are printed now.
+     * Prints the steps that have ended since the last call. Returns the total number of steps that
+     * have been printed so far.
      */
     private int printFinishedSteps(JsonNode steps, int shown) {
         int next = shown;

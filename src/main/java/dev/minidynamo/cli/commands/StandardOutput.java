@@ -18,8 +18,9 @@ final class StandardOutput extends OutputStream {
     }
 
     /**
-     * Returns the exit status after an error of the output. A reader that has closed its pipe, as
-     * {@code head} does, wants no more; all other errors are thrown as a {@link CommandException}.
+     * Returns the exit status after a write to the standard output has failed. If the output is a
+     * pipe, its reader has simply stopped reading, as {@code head} does, and no error is reported.
+     * For any other output, throws a {@link CommandException}.
      */
     static int statusAfterError() {
         if (OutputPipe.exists()) {

@@ -141,7 +141,8 @@ public final class Launcher {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment()
                 .keySet()
-                .removeAll(OPTION_VARIABLES); // the command already contains them
+                // The command line already contains the options from these variables.
+                .removeAll(OPTION_VARIABLES);
         program = builder.start();
         return program;
     }

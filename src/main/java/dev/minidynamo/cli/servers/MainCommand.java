@@ -160,7 +160,8 @@ public final class MainCommand extends AbstractServerCommand {
                 all -> all.description() + System.lineSeparator());
         line.setHelpSectionMap(help);
         line.registerConverter(Duration.class, DurationParser::parse);
-        line.setAllowSubcommandsAsOptionParameters(true); // as in --data-dir=export
+        // The value of an option may be the name of a command, as in --data-dir=export.
+        line.setAllowSubcommandsAsOptionParameters(true);
         line.setExpandAtFiles(false); // a key or a value may begin with an @
         return line;
     }

@@ -13,7 +13,9 @@ import java.io.PrintWriter;
 import java.util.Objects;
 
 /**
- * {@code start-cache}: records profiles. It always ends with 0, because nodes work without them.
+ * {@code start-cache}: records the method profiles with which new nodes reach their full speed
+ * sooner. The exit status is 0 even if nothing was recorded, because nodes also work without
+ * profiles.
  */
 @Command(
         name = "start-cache",

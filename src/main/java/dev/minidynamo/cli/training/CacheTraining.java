@@ -26,10 +26,16 @@ public final class CacheTraining {
 
     private static final int NODES = 3;
 
-    /** Enough clients that the messages between nodes and the writes to disk are grouped. */
+    /**
+     * The number of clients. With this many, the nodes batch their messages and their writes to
+     * disk, as they do under a real load.
+     */
     private static final int CLIENTS = 24;
 
-    /** Enough requests that Java compiles their code. A single round loads their classes. */
+    /**
+     * The number of rounds of requests for recording profiles: enough that Java compiles the code
+     * that serves them. To load the classes, a single round is enough.
+     */
     private static final int ROUNDS = 15;
 
     private CacheTraining() {}

@@ -31,7 +31,10 @@ public final class ClassCacheBuilder {
 
     private static final String TRAINING = "dev.minidynamo.cli.training.CacheTraining";
 
-    /** A training in the background may get little processor time for long. */
+    /**
+     * The time limit of each step. It is generous, because a training in the background may get
+     * little processor time.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
@@ -102,7 +105,8 @@ public final class ClassCacheBuilder {
         } catch (FreeDiskAndMemory.TooSmallException e) {
             LOG.info("No class cache is recorded, because {}.", e.getMessage());
         } catch (IOException e) {
-            LOG.debug("The class cache was not created.", e); // also if the cluster stops early
+            // This also happens if the cluster is stopped during the training.
+            LOG.debug("The class cache was not created.", e);
         }
     }
 
@@ -137,8 +141,9 @@ public final class ClassCacheBuilder {
     }
 
     /**
-     * Returns whether it has recorded a cache. Waits while another process records a cache of this
-     * jar, because one training serves all.
+     * Records a cache for the jar unless a usable one exists, and returns whether a cache was
+     * recorded. Waits while another process records a cache for this jar, because all processes can
+     * share that cache.
      *
      * @param announcement gets the file of the cache before the training begins
      */

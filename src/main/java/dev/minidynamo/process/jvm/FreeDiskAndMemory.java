@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 /** The free disk space and memory, which a training must not take from the real nodes. */
 record FreeDiskAndMemory(long diskBytes, long memoryBytes) {
 
-    /** A training takes about half of this, of both the disk and the memory. */
+    /**
+     * The free disk space, and the free memory, that a training requires. It uses about half of
+     * each.
+     */
     private static final long MIN_FREE_BYTES = 1L << 30;
 
     /** Thrown if there is too little free disk space or memory. The message says which. */

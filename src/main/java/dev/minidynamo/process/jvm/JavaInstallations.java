@@ -152,7 +152,10 @@ public final class JavaInstallations {
         return Stream.concat(named, Stream.concat(installed, ofMaven));
     }
 
-    /** Returns nothing for a text that is empty, or no path on this system. */
+    /**
+     * Converts a text to a path. The stream is empty if the text is empty, or is not a valid path
+     * on this system.
+     */
     private static Stream<Path> path(String text) {
         try {
             return text.isEmpty() ? Stream.of() : Stream.of(Path.of(text));
@@ -178,7 +181,7 @@ public final class JavaInstallations {
         return version.find() ? Integer.parseInt(version.group(1)) : 0;
     }
 
-    /** Returns an empty text if the file cannot be read. */
+    /** Returns the content of a file, or an empty text if the file cannot be read. */
     private static String read(Path file) {
         try {
             return Files.readString(file);

@@ -91,7 +91,10 @@ public final class NodeCommandLine {
         return LAST_COMPLETE.get(ProgramClassPath.original());
     }
 
-    /** Whether this process was started with a cache, as in the image. Its nodes inherit that. */
+    /**
+     * Whether this process was started with a class cache, as in the container image. Its nodes
+     * inherit that cache.
+     */
     static boolean wasGivenCache() {
         return OPTIONS.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
     }
@@ -163,7 +166,9 @@ public final class NodeCommandLine {
         long young = Math.min(third, MAX_YOUNG_HEAP.toBytes());
         List<String> flags = new ArrayList<>(FIXED_OPTIONS);
         flags.add("-Xmx" + heap);
-        flags.add("-Xms" + 3 * young); // the part for new objects does not grow later
+        // The initial heap is large enough for the part for new objects to have its full size from
+        // the start.
+        flags.add("-Xms" + 3 * young);
         flags.add("-XX:MaxNewSize=" + young);
         flags.add(collector(processors));
         return flags;

@@ -71,7 +71,7 @@ final class ProgramUnpacker implements Closeable {
                     Files.size(file), copy(opener, OutputStream.nullOutputStream()), opener);
         }
 
-        /** Fails if the content is no longer the one of which the checksum was made. */
+        /** Writes the content. Fails if the content has changed since its checksum was computed. */
         void writeTo(OutputStream out) throws IOException {
             if (copy(opener, out) != crc) {
                 throw new IOException("the program has changed while it was being unpacked");

@@ -108,7 +108,8 @@ public record UnpackedProgramCache(Path root) {
             Files.move(scratch, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             FileSystemUtils.deleteRecursively(scratch);
-            if (!unpacker.areIn(folder)) { // otherwise another process was faster
+            // The failure is harmless if another process has unpacked the same program first.
+            if (!unpacker.areIn(folder)) {
                 throw e;
             }
         }
