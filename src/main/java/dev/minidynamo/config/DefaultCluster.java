@@ -17,7 +17,10 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
 
     public static final String NAME = "demo";
 
-    /** The smallest cluster in which a majority survives a dead node. */
+    /**
+     * The default number of nodes: the smallest cluster that still has a majority if one node is
+     * dead.
+     */
     public static final int SIZE = 3;
 
     /**

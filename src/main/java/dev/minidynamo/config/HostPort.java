@@ -31,7 +31,8 @@ public record HostPort(String host, int port) {
                     + " as 127.0.0.1:9001";
 
     /**
-     * A server on this machine accepts a connection at once, but Windows can take seconds to refuse one.
+     * How long to wait for a test connection. A server on this machine accepts a connection at
+     * once, but Windows can take seconds to refuse a connection.
      */
     private static final int PROBE_TIMEOUT_MILLIS = 200;
 
@@ -150,7 +151,6 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Whether the port is free. */
     public boolean isFree() {
         try {
             return !isTaken(new InetSocketAddress(host, port));

@@ -185,7 +185,11 @@ public final class NodesFile {
         }
     }
 
-    /** Throws an {@link IllegalArgumentException} with a message for the user. */
+    /**
+     * Adds the fields of the file to the Spring environment, and returns the resulting cluster.
+     * Throws an {@link IllegalArgumentException} with a message for the user if the cluster is
+     * invalid.
+     */
     private static ClusterConfig bind(
             String file, byte[] json, ConfigurableEnvironment environment) {
         Map<String, Object> properties = new HashMap<>();

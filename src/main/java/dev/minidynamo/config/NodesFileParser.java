@@ -111,7 +111,7 @@ final class NodesFileParser {
                 });
     }
 
-    /** Spring's binder cannot read a list with gaps. */
+    /** Refuses empty elements in a list, because Spring's binder cannot read a list with gaps. */
     private static void requireNoEmptyElements(Map<String, String> fields) {
         for (String name : fields.keySet()) {
             Matcher element = ELEMENT.matcher(name);
@@ -136,7 +136,9 @@ final class NodesFileParser {
         }
         String line =
                 new String(json, StandardCharsets.UTF_8)
-                        .replace("\0", "") // leaves the ASCII characters of UTF-16
+                        // Without its zero bytes, the ASCII characters of a file in UTF-16 are
+                        // readable.
+                        .replace("\0", "")
                         .replace("\r\n", "\n")
                         .lines()
                         .skip(Math.max(0, location.getLineNr() - 1))

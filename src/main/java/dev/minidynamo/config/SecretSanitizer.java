@@ -13,7 +13,10 @@ public final class SecretSanitizer implements SanitizingFunction {
 
     private static final Pattern CONFIDENTIAL_NAME = Pattern.compile("(?i)secret|token|password");
 
-    /** A private key in PEM, a URL with a password, or an option as in JAVA_TOOL_OPTIONS. */
+    /**
+     * Matches a private key in PEM, a URL with a password, or an option that sets a secret, as
+     * JAVA_TOOL_OPTIONS may contain.
+     */
     private static final Pattern CONFIDENTIAL_VALUE =
             Pattern.compile("PRIVATE KEY-----|://[^/\\s:]*:[^/\\s]*@|(?i:secret|token|password)=");
 

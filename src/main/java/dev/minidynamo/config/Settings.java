@@ -108,7 +108,10 @@ public record Settings(
         List<String> origins,
         boolean insecure) {
 
-    /** Bounds the work of one comparison, so that repairs leave time for clients. */
+    /**
+     * The default of {@code aeMax}. It limits the work of one comparison, so that repairs leave
+     * time for clients.
+     */
     private static final int DEFAULT_AE_MAX = 20_000;
 
     /**
@@ -116,7 +119,10 @@ public record Settings(
      */
     public static final int MAX_VALUE_BYTES = KeyLimits.MAX_VALUE_BYTES;
 
-    /** A timer with a shorter period would keep the event loop busy. */
+    /**
+     * The shortest interval that a setting may have. A timer with a shorter period would keep the
+     * event loop busy.
+     */
     private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     /** A scheme, a host and an optional port. Extensions of browsers have schemes of their own. */

@@ -9,7 +9,8 @@ import java.util.Optional;
 public final class SpellingSuggester {
 
     /**
-     * A name may have one wrong letter per this many letters. With more, the user has probably meant another word.
+     * A typed name may have one wrong letter for every this many letters of its length. If more
+     * letters are wrong, the user has probably meant another word.
      */
     private static final int LETTERS_PER_TYPO = 3;
 

@@ -67,7 +67,8 @@ final class StartBanner {
     }
 
     /**
-     * Prefers the address in the plan, because a node's saved ring can have an older one.
+     * Returns the address of a member. The address in the plan is preferred, because a node's saved
+     * ring can have an older address.
      */
     private static String addressOf(Member node, StartPlan plan) {
         ClusterConfig planned = plan.cluster();

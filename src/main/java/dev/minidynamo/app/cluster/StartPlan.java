@@ -116,7 +116,10 @@ record StartPlan(
     }
 
     /**
-     * Returns why the start is refused, or an empty text. It is called if the nodes would refuse the file because it lacks too many members. If these members have their data folders on this machine, they would not be started, and many keys could not be read.
+     * Returns why the start is refused, or an empty text. This method is called if the file lacks
+     * so many members that the nodes would refuse it. The start is refused if a missing member has
+     * its data folder on this machine: that member would not be started, and many keys could not be
+     * read.
      */
     private static String refusalOfDataLeftOut(
             StartFacts facts, Membership saved, ClusterConfig file) {

@@ -10,31 +10,35 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Says who has a port or a folder, and how to get it. A text that has a command ends with it,
- * without a full stop, so that the command can be pasted.
+ * Creates messages that say which program uses a port or a folder, and how to free it. If a message
+ * contains a command, the command comes last and has no full stop after it, so that the user can
+ * paste it.
  */
 record InUseAdvice(OperatingSystem system) {
 
-    /** For a node that is started a second time. */
+    /** Returns the message for a node that is started while it is already running. */
     String nodeRuns(String node, FolderUser user) {
         return "%s is already running (%s). %s"
                 .formatted(node, processesOf(user), howToStop(List.of(user)));
     }
 
-    /** For the start of a whole cluster, while these nodes run with its folders. */
+    /**
+     * Returns the message for a whole cluster that is started while the nodes {@code users} are
+     * running with its folders.
+     */
     String clusterRuns(Path root, List<FolderUser> users) {
         List<String> programs = users.stream().map(InUseAdvice::programOf).distinct().toList();
         return "Mini Dynamo is already running with the data in %s: %s. %s"
                 .formatted(root, DisplayFormat.list(programs), howToStop(users));
     }
 
-    /** For a command that wants to read the folder of a running node. */
+    /** Returns the message for an export that wants to read the folder of a running node. */
     String folderIsRead(Path folder, FolderUser user) {
         return "%s is in use by a node (%s). Export without --data-dir, or stop the node first. %s"
                 .formatted(folder, processesOf(user), howToStop(List.of(user)));
     }
 
-    /** For a node that was given the folder of another one. */
+    /** Returns the message for a node that was given the folder of another running node. */
     static String folderOfAnother(Path folder, FolderUser user) {
         return "the data directory %s is in use by %s (process %d); give this node its own --data-dir."
                 .formatted(

@@ -103,7 +103,8 @@ public final class InUseCheck {
             throw unavailable(ADVICE.nodeRuns(node.value(), user));
         }
         PortUser portUser = PortUser.at(address);
-        // The member itself may have the port, with another folder. It would then run twice.
+        // The port may be held by this same member, running with another folder. No other port is
+        // suggested then, because the member would run twice.
         boolean mayRunAlready = node != null && isMember(node) && portUser != PortUser.UNKNOWN;
         HostPort free = mayRunAlready ? null : address.nextFreeBeside(nodes);
         throw unavailable(
@@ -117,17 +118,24 @@ public final class InUseCheck {
                                         free == null ? "" : otherWay.apply(free))));
     }
 
-    /** The other nodes have to learn a member's new address, so a flag of this node is no help. */
+    /**
+     * Returns advice on how to move a node to the address {@code free}, or an empty text. For a
+     * member, a flag on this node alone is not enough, because the other nodes have to learn the
+     * new address.
+     */
     private String otherAddressOfNode(NodeId node, HostPort free) {
         if (settings.addr() != null || free.host().equals("0.0.0.0")) {
-            return ""; // The others call the node at an address that only the operator can change.
+            // The other nodes call this node at an address that only the operator can change.
+            return "";
         }
         if (!isMember(node)) {
             return "use --listen=" + free;
         }
         boolean isDefault = NodesFile.isDefault(settings.config());
         if (isDefault && (settings.firstPort() != null || settings.clusterSize() != null)) {
-            return otherPorts("every node"); // These flags would conflict with an edited file.
+            // Editing the file is not advised, because --port and --nodes would conflict with an
+            // edited file.
+            return otherPorts("every node");
         }
         return listing(node, free)
                 + ", and restart every node with that file"

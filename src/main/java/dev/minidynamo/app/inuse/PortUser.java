@@ -14,7 +14,10 @@ enum PortUser {
     /** Any other program, but also an agent, or a Mini Dynamo that is suspended or uses TLS. */
     UNKNOWN("a program that has not identified itself");
 
-    /** Delays the error only if the program does not answer. */
+    /**
+     * How long to wait for the program to identify itself. The error about the port is delayed by
+     * this time only if the program does not answer.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final String words;

@@ -137,7 +137,9 @@ public record NodeDataFolders(Path root) {
     public void update(ClusterConfig members) {
         for (NodeId node : members.ids()) {
             Membership saved = ring(of(node));
-            if (saved != null // otherwise the node gets the newest ring from other nodes
+            // Only a saved ring with the same members is updated. Any other node gets the newest
+            // ring from its peers.
+            if (saved != null
                     && Set.copyOf(saved.config().ids()).equals(Set.copyOf(members.ids()))
                     && !saved.updatedBy(members).equals(saved)) {
                 write(node, saved.updatedBy(members));

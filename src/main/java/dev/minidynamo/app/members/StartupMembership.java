@@ -37,10 +37,16 @@ import java.util.List;
  */
 public record StartupMembership(ClusterConfig cluster, Source source, Member self, boolean joins) {
 
-    /** A new node cannot start without this answer, so it waits for a busy member. */
+    /**
+     * How long a new node waits for the ring from a member. The node cannot start without the ring,
+     * so it allows time for a busy member.
+     */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Short, because the node can start with its saved ring. */
+    /**
+     * How long a node that has a saved ring waits for the current ring. The time is short, because
+     * the node can also start with its saved ring.
+     */
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int UNAUTHORIZED = 401;

@@ -38,7 +38,10 @@ final class ManagementAccessFilter extends OncePerRequestFilter {
 
     private final List<PathPattern> publicPaths = new ArrayList<>();
 
-    /** These take precedence, because a path mapping can put one endpoint below another. */
+    /**
+     * The paths of the endpoints that are not public. They take precedence over the public paths,
+     * because a path mapping can put one endpoint below another.
+     */
     private final List<PathPattern> guardedPaths = new ArrayList<>();
 
     private final Filter guard;

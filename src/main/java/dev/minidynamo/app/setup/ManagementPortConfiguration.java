@@ -38,7 +38,10 @@ final class ManagementPortConfiguration {
 
     private ManagementPortConfiguration() {}
 
-    /** The port may lack TLS; {@link #guard} then closes everything but the public endpoints. */
+    /**
+     * Checks the management port, but does not require TLS of it. If only the main port has TLS,
+     * {@link #guard} closes everything here but the public endpoints.
+     */
     @Bean
     static PortCheck managementPortCheck() {
         return new PortCheck(
@@ -90,7 +93,8 @@ final class ManagementPortConfiguration {
         if (port.address().loopback() || settings.insecure() || mainGuard.needsSecret()) {
             return mainGuard;
         }
-        // The main port needs no secret because only this machine can reach it. Other machines can reach the management port.
+        // The main port needs no secret, because only this machine can reach it. But other machines
+        // can reach the management port, so this port does need the secret.
         return settings.secrets().isEmpty()
                 ? closed("other machines can reach it; set DYNAMO_SECRET")
                 : new ControlAccessFilter(

@@ -38,7 +38,7 @@ public final class PortCheck implements BeanPostProcessor, SmartInitializingSing
     private final PortRequirements requirements;
     private final List<OpenPort> ports = new ArrayList<>();
 
-    /** Null in a test with MockMvc. */
+    /** The server that is checked; null in a test with MockMvc, which has no server. */
     private @Nullable Server server;
 
     PortCheck(PortRequirements requirements) {

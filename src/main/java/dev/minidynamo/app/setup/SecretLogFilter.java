@@ -27,7 +27,10 @@ final class SecretLogFilter extends Filter<ILoggingEvent> {
     private static final List<String> HTTP_LIBRARIES =
             List.of("org.eclipse.jetty.", "jdk.internal.httpclient.", "jdk.httpclient.");
 
-    /** A browser sends the secret as a password in Base64. */
+    /**
+     * Matches a header for Basic authentication. A browser sends the secret in this header in
+     * Base64, so a search for the secret itself would not find it.
+     */
     private static final Pattern PASSWORD = Pattern.compile("(?i)authorization\\W+basic");
 
     private final List<String> secrets;
