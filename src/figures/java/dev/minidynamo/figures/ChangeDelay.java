@@ -16,7 +16,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the time from the start of a write at one server until all clients at another have it.
+ * Measures the time from the start of a write at one server until all clients that wait at another
+ * server have received the new value.
  */
 final class ChangeDelay {
 

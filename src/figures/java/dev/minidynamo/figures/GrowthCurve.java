@@ -35,8 +35,8 @@ final class GrowthCurve {
     private final List<Point> points = new ArrayList<>();
 
     /**
-     * @param name of the files
-     * @param axis what grows, with its unit
+     * @param name the name of the curve, which is used in the names of its files
+     * @param axis the quantity that grows, with its unit
      */
     GrowthCurve(String name, String axis, boolean logarithmic) {
         this.name = name;
@@ -50,7 +50,7 @@ final class GrowthCurve {
                 Locale.ROOT, "FIGURE %s %,.0f: writes %s; reads %s%n", axis, x, writes, reads);
     }
 
-    /** Writes both plots to {@code docs/images} and prints the table. */
+    /** Writes both plots to {@code target/growth} and prints the table. */
     void show() {
         plot("throughput", "operations a second", LoadPlan.Measured::throughput);
         plot("p99", "99th percentile, ms", measured -> measured.bench().all().p99() / 1e3);

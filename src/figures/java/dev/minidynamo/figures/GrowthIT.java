@@ -7,7 +7,10 @@ import dev.minidynamo.system.support.RealCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How throughput and latency change while one thing grows; draws {@code target/growth}. */
+/**
+ * Measures how throughput and latency change while one quantity grows, and draws the plots into
+ * {@code target/growth}.
+ */
 @Tag("figures")
 class GrowthIT {
 

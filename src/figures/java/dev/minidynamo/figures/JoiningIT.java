@@ -63,7 +63,10 @@ class JoiningIT {
                 });
     }
 
-    /** Without clients, and with heaps of 256 MiB. The dashboard shows the same progress. */
+    /**
+     * Measures a join without clients, and with heaps of 256 MiB. It follows the same progress that
+     * the dashboard shows.
+     */
     @ParameterizedTest
     @ValueSource(ints = {100_000, 1_000_000})
     void timeAndMemoryGrowWithTheKeys(int keys) {

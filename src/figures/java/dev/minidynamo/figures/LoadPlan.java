@@ -105,7 +105,7 @@ record LoadPlan(
         run(cluster, seconds(0, 1), true);
     }
 
-    /** Loads the cluster and measures. */
+    /** Puts the cluster under this load, and returns the measurement. */
     Measured run(RealCluster cluster) {
         return run(cluster, this, false);
     }

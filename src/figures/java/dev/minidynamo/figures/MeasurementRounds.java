@@ -31,7 +31,10 @@ final class MeasurementRounds {
         phases.computeIfAbsent(phase, name -> new ArrayList<>()).add(measured.bench());
     }
 
-    /** Prints a line for each phase: medians of all rounds, and of the ratios within the rounds. */
+    /**
+     * Prints a line for each phase, with the medians of its results over all rounds, and the
+     * medians of its ratios to the first phase of the same round.
+     */
     void report() {
         List<BenchResult> first = phases.values().iterator().next();
         phases.forEach((phase, runs) -> {

@@ -26,7 +26,8 @@ record PeerLoad(PeerProtocol protocol, List<Integer> ports) {
     private static final int LIST_KEYS = 20;
     private static final ZipfianDistribution POPULARITY = new ZipfianDistribution(KEYS);
 
-    static { // Otherwise, the JDK keeps only five connections open.
+    // By default, the JDK keeps only five connections open.
+    static {
         System.setProperty("http.maxConnections", "" + CLIENTS);
     }
 

@@ -42,7 +42,7 @@ enum PeerProtocol {
         }
     },
 
-    /** Through its JSON gateway. Reads are linearizable, which is its default. */
+    /** etcd, accessed through its JSON gateway. Reads are linearizable, which is etcd's default. */
     ETCD {
         @Override
         Connection connect(int port) throws IOException {
@@ -76,7 +76,7 @@ enum PeerProtocol {
         }
     },
 
-    /** Each write waits for one replica. */
+    /** Redis, where each write waits until one replica has acknowledged it. */
     REDIS {
         @Override
         Connection connect(int port) throws IOException {

@@ -67,7 +67,10 @@ class PeersIT {
             this(name, load, servers, new ArrayList<>(), new ArrayList<>());
         }
 
-        /** Reports the last round, beside that of Mini Dynamo. */
+        /**
+         * Reports this store's results of the last round, and how Mini Dynamo's results compare
+         * with them.
+         */
         void report(Store ours) {
             MEDIANS.add(name + ", writes per second", writes.getLast().perSecond());
             MEDIANS.add(name + ", p99 of writes in ms", writes.getLast().p99Millis());
@@ -141,7 +144,10 @@ class PeersIT {
         }
     }
 
-    /** Returns the seconds of the start, and then the rate of each period. */
+    /**
+     * Starts a store. Returns the duration of the start in seconds, followed by the writes per
+     * second in each period of the first minute.
+     */
     private List<Double> firstMinute(Callable<Store> start) throws Exception {
         long began = System.nanoTime();
         PeerLoad load = start.call().load;

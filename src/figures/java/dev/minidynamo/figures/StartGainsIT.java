@@ -46,12 +46,15 @@ class StartGainsIT {
     private static final Map<String, String> USUAL_ORDER =
             overriding("-XX:Tier2InvokeNotifyFreqLog=11 -XX:Tier2BackedgeNotifyFreqLog=14");
 
-    /** The script with-cache leaves the cache out if the environment has such an option. */
+    /**
+     * An environment in which commands run without the class cache. The script with-cache leaves
+     * the cache out if the environment has an option such as {@code -Xshare}.
+     */
     private static final Map<String, String> NO_COMMAND_CACHE = overriding("-Xshare:auto");
 
     /**
-     * {@code OptimisingCompilerSwitch} sees the first option and does nothing, while Java obeys the
-     * second.
+     * Options that keep the optimising compiler on. {@code OptimisingCompilerSwitch} sees the first
+     * option and does nothing, while Java obeys the second.
      */
     private static final List<String> NO_COMPILER_SWITCH =
             List.of("-XX:CompilationMode=quick-only", "-XX:CompilationMode=default");

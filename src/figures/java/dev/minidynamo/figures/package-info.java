@@ -1,4 +1,7 @@
-/** Measurements of real clusters, run on request; each prints figures and asserts no times. */
+/**
+ * Measurements of real clusters, which run only on request. Each prints figures, and none asserts
+ * an elapsed time.
+ */
 @NullMarked
 package dev.minidynamo.figures;
 

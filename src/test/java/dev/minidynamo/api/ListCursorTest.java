@@ -10,7 +10,10 @@ import java.util.List;
 
 class ListCursorTest {
 
-    /** The keys are in Base64. The last ones look like a missing or a reverse cursor. */
+    /**
+     * The keys are given in Base64. Some are chosen so that their Base64 looks like a missing
+     * cursor ("null") or like the cursor of a reverse list.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"YQ", "YWI", "YWJj", "null", "r-YQ", "rr-YQQ", "----"})
     void aCursorKeepsItsKeyAndItsDirectionInTheLettersOfBase64(String base64) {

@@ -38,7 +38,7 @@ class KeyWatchTest {
         CUT_OFF,
         /** A proxy that passes no {@code If-None-Match} on. */
         DROPS_CONDITION,
-        /** A cache that answers the condition itself. */
+        /** A cache that evaluates {@code If-None-Match} itself, and so never holds a request. */
         NEVER_HOLDS,
         /** A proxy that closes the connection after {@code OPTIONS}. */
         REFUSES_PROBES
@@ -52,7 +52,7 @@ class KeyWatchTest {
     private long lastStateMillis;
     private int probes;
 
-    /** Null while the key does not exist. */
+    /** The value of the watched key; null while the key does not exist. */
     private String value = "off";
 
     @ParameterizedTest

@@ -84,7 +84,10 @@ public final class ScriptedCluster implements ClientRuntime {
 
     public long clientAheadMillis;
 
-    /** What the proxy answers if its node does not, and how long it waits for the node. */
+    /**
+     * The status with which the proxy answers if its node has not answered within {@link
+     * #gatewayMillis}.
+     */
     public int gatewayStatus = CLOSE;
 
     public long gatewayMillis = Integer.MAX_VALUE;

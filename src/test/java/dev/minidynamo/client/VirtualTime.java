@@ -21,7 +21,7 @@ final class VirtualTime {
 
     private static final long FOREVER = Long.MAX_VALUE / 2;
 
-    /** The action returns true if it has let a thread run. */
+    /** A scheduled action. The action returns true if it has let a thread run. */
     private record Event(long millis, long number, BooleanSupplier action) {}
 
     private final Queue<Event> events =
@@ -48,7 +48,10 @@ final class VirtualTime {
         await(new CompletableFuture<>(), millis);
     }
 
-    /** Returns whether the result is there in time. */
+    /**
+     * Waits for a result for up to {@code millis} of virtual time, and returns whether the result
+     * has arrived.
+     */
     boolean await(CompletableFuture<?> result, long millis) {
         Semaphore turn = new Semaphore(0);
         AtomicBoolean woken = new AtomicBoolean();

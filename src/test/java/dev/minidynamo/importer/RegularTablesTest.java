@@ -62,8 +62,8 @@ class RegularTablesTest {
                     "🐀");
 
     /**
-     * A table of one column with such a cell is ambiguous. It can also be read as a table with
-     * another separator, below the title "id".
+     * Matches a cell that has "id" next to a separator. A table of one column with such a cell is
+     * ambiguous: it can also be read as a table with another separator, below the title "id".
      */
     private static final Pattern OTHER_HEADER = Pattern.compile("(?i)id\\W*[;|\t]|[;|\t]\\W*id");
 

@@ -62,7 +62,7 @@ class NodeProcessTest {
                 events::add);
     }
 
-    /** A process that ends at the end of its input. */
+    /** Returns a process that keeps running until its standard input is closed. */
     private static NodeLaunchSpec patient() {
         return new NodeLaunchSpec(new NodeId("n2"), "127.0.0.1:1", List.of("cat"));
     }
@@ -344,7 +344,7 @@ class NodeProcessTest {
         assertThat(process.view().exitStatus()).as("ended in order").isZero();
     }
 
-    /** As on macOS, which has no /proc. */
+    /** Imitates macOS, which has no /proc and so does not report whether a process is paused. */
     @Test
     void withoutProcfsAPauseIsDerivedFromSignalsAndHealthChecks() throws IOException {
         AtomicBoolean answers = new AtomicBoolean(true);

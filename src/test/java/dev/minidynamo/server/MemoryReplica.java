@@ -27,7 +27,7 @@ public final class MemoryReplica implements RequestHandler {
     /** If set, the reply to every request. */
     public volatile @Nullable Reply always;
 
-    /** Returns the answer to a request instead of the replica, or null. */
+    /** Returns the reply to a request, or null to let the replica handle the request as usual. */
     public volatile Function<Request, Reply> override = request -> null;
 
     /** Leaves everything unanswered, if set. */

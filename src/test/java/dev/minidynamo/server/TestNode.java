@@ -92,7 +92,10 @@ public final class TestNode implements AutoCloseable {
 
     private final AtomicLong wallAheadMillis = new AtomicLong();
 
-    /** If set, answers all processes that name themselves, as a node answers a replaced one. */
+    /**
+     * If set, handles the requests of every batch that names its sending process. This imitates how
+     * a node answers a process that has been replaced.
+     */
     public volatile RequestHandler restrictedHandler;
 
     public final MemoryReplica replica = new MemoryReplica();
@@ -179,7 +182,7 @@ public final class TestNode implements AutoCloseable {
     /** How far the time of the majority is ahead of this machine's. */
     public volatile long clusterAheadMillis;
 
-    /** The cost in the last message of a peer. */
+    /** The cost of dead entries that a peer has reported in its last message. */
     public volatile DeadEntryCost peerDeadEntryCost = DeadEntryCost.UNKNOWN;
 
     public TestNode(ClusterConfig config, NodeId self, ApiOptions options) {
@@ -264,7 +267,7 @@ public final class TestNode implements AutoCloseable {
         loop.execute(() -> waiting.onChange(Key.utf8(key)));
     }
 
-    /** Lets the node believe that so much more time has passed. */
+    /** Moves the node's monotonic clock forward by this time. */
     public void advance(Duration time) {
         ahead.addAndGet(time.toNanos());
     }
@@ -273,7 +276,7 @@ public final class TestNode implements AutoCloseable {
         wallAheadMillis.addAndGet(time.toMillis());
     }
 
-    /** The system's clock, ahead by what the test says. */
+    /** The system's clock, moved forward by the times that the test has chosen. */
     private final class AdvancedClock implements Clock {
 
         private final Clock system = new SystemClock();
@@ -363,7 +366,7 @@ public final class TestNode implements AutoCloseable {
         };
     }
 
-    /** Believes of each node what the test says. */
+    /** Returns a failure detector that considers exactly the nodes in {@code down} to be down. */
     private FailureDetector failureDetector(Clock clock) {
         return new FailureDetector(self, ring.nodes(), clock, loop, this::send) {
             @Override
@@ -373,7 +376,10 @@ public final class TestNode implements AutoCloseable {
         };
     }
 
-    /** Runs the action when the node is no longer ready, and none of its beans has stopped. */
+    /**
+     * Runs the action during the shutdown, after the node has ceased to be ready and before any of
+     * its beans has stopped.
+     */
     public void whenNotReady(Runnable action) {
         ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
         context.addApplicationListener(event -> {
@@ -384,7 +390,7 @@ public final class TestNode implements AutoCloseable {
         });
     }
 
-    /** Ends the web server alone, in good order. */
+    /** Shuts down only the web server, in an orderly way. */
     public void endServing() {
         context.close();
     }

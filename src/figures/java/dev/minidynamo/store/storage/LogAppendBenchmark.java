@@ -41,7 +41,7 @@ public class LogAppendBenchmark {
     private static final int WRITES = 2_000;
     private static final long NOW = Version.timestampOf(1_700_000_000_000L);
 
-    /** Writes under way at any time. */
+    /** The number of writes that are in progress at any time. */
     @Param({"1", "64"})
     public int waiting;
 

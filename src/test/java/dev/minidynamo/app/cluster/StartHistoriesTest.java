@@ -91,7 +91,10 @@ class StartHistoriesTest {
         return file.withNodes(nodes);
     }
 
-    /** Lowers the quorums too if they no longer fit, as the refusal of the file demands. */
+    /**
+     * Returns the file without a node. Also lowers N, R and W if they no longer fit, as a user
+     * would have to do for the file to be accepted.
+     */
     private static ClusterConfig without(ClusterConfig file, NodeId node) {
         List<Member> nodes = file.nodes().stream().filter(one -> !one.id().equals(node)).toList();
         int n = Math.min(file.n(), nodes.size());
@@ -233,7 +236,7 @@ class StartHistoriesTest {
         assertThat(line.contains("W=" + cluster.w())).isEqualTo(file.w() != cluster.w());
     }
 
-    /** Does what the line advises, as a user who knows nothing else. */
+    /** Follows the advice in a line of output literally, like a user who knows nothing else. */
     private static ClusterModel follow(String line, ClusterModel running) {
         Matcher grow = GROW.matcher(line);
         if (grow.find()) {

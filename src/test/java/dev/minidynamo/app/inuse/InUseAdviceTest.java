@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The advice for each system. {@code InUseIT} follows it on this one. */
+/**
+ * Tests the advice for each operating system. {@code InUseIT} carries out the advice on the system
+ * that runs the tests.
+ */
 class InUseAdviceTest {
 
     private static final InUseAdvice LINUX = new InUseAdvice(OperatingSystem.LINUX);

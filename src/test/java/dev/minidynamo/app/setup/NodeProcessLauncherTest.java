@@ -45,7 +45,8 @@ class NodeProcessLauncherTest {
     private static final NodeId N1 = new NodeId("n1");
 
     /**
-     * A script that waits for the report that a node is up uses the dashboard next.
+     * The order matters, because a script may wait for the report that a node is up, and then use
+     * the dashboard at once.
      */
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no sleep")
@@ -71,7 +72,10 @@ class NodeProcessLauncherTest {
         }
     }
 
-    /** A node whose Java cannot start for lack of threads cannot name the limit itself. */
+    /**
+     * If a node's Java cannot start for lack of threads, the node cannot report the limit, so its
+     * parent process has to.
+     */
     @ParameterizedTest
     @CsvSource({"'', true", "'12:00:00.000 WARN  A key is named ', false"})
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no echo")

@@ -29,7 +29,8 @@ public final class KeyValueStub implements AutoCloseable {
     private final IntUnaryOperator statusOfRequest;
 
     /**
-     * @param statusOfRequest the status of the n-th request, or 0 to do what it asks
+     * @param statusOfRequest returns the status with which the n-th request is answered, or 0 if
+     *     the stub is to carry out the request
      */
     public KeyValueStub(IntUnaryOperator statusOfRequest) throws IOException {
         this.statusOfRequest = statusOfRequest;
@@ -43,12 +44,12 @@ public final class KeyValueStub implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** The body of the answers whose status is given. */
+    /** Sets the body of the answers whose status the test has chosen. */
     public void answerWith(String body) {
         answer = body.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Adds a header to the answers whose status is given. */
+    /** Adds a header to the answers whose status the test has chosen. */
     public void answerWithHeader(String name, String value) {
         headers.put(name, value);
     }

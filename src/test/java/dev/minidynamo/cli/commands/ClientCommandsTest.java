@@ -297,8 +297,8 @@ class ClientCommandsTest extends CommandLineFixture {
 
     private boolean isCalledRising(int earlyMillis, int laterMillis) throws IOException {
         int printedBefore = out.toString().length();
-        // The first request only checks the address. The next five get the early delay; if that is
-        // long, they take half of the run.
+        // The first request only checks the address. The next five requests are delayed by
+        // earlyMillis; if that delay is long, they take half of the run.
         IntUnaryOperator changingSpeed =
                 n -> {
                     LockSupport.parkNanos((n <= 6 ? earlyMillis : laterMillis) * 1_000_000L);

@@ -17,7 +17,10 @@ import java.io.IOException;
 /** Commands print no control character that a server has sent. */
 class ControlCharactersTest extends CommandLineFixture {
 
-    /** Escape, a line feed, delete, and the short form of "escape [". */
+    /**
+     * A text with four control characters: escape, line feed, delete, and U+009B, which is the
+     * short form of "escape [".
+     */
     private static final String STORED = "a\u001b[2J\n\u007f\u009bz";
 
     private static final String SHOWN = "a\\x1b[2J\\x0a\\x7f\\x9bz";

@@ -199,7 +199,9 @@ class ImportTest extends CommandLineFixture {
         }
     }
 
-    /** Otherwise the key would keep a second value: that of the first attempt. */
+    /**
+     * Without that context, the key would keep the value of the first attempt as a second value.
+     */
     @Test
     void everyRepetitionOfAWriteHasTheContextOfTheFailedOne() throws IOException {
         List<String> contexts = new CopyOnWriteArrayList<>();

@@ -16,7 +16,7 @@ import java.util.List;
 /** {@code nodes}, {@code nodes add} and {@code nodes remove}. */
 class NodesCommandTest extends CommandLineFixture {
 
-    /** One answer to everything that is asked. */
+    /** The body with which the stub answers every request. */
     private static final String ANSWER =
             """
             {"settled":true,"self":"n4",

@@ -30,7 +30,9 @@ final class RandomImportFile {
                     "ID",
                     "");
 
-    /** The JSON of each record, by its id. A later record has replaced an earlier one. */
+    /**
+     * The JSON of each record, by its id. If several records have the same id, the last is kept.
+     */
     final Map<String, String> records = new LinkedHashMap<>();
 
     /** The number of lines in a table that are not blank, or the number of objects in JSON. */

@@ -96,7 +96,7 @@ class LauncherIT {
                 .contains("Usage: mini-dynamo get");
     }
 
-    /** As mvnw calls it, before anything is compiled. */
+    /** Runs the source file in the way in which mvnw runs it, before anything is compiled. */
     @Test
     void anOldJavaFindsTheJdkForTheBuildFromTheSourceFile() throws Exception {
         Path jdk = stub("");

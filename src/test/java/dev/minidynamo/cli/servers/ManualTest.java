@@ -37,7 +37,10 @@ class ManualTest {
         return pattern.matcher(Files.readString(Path.of("docs", page))).results().toList();
     }
 
-    /** A server's command accepts unknown flags at first, because they may be Spring's. */
+    /**
+     * Parses a command line, and throws if it is invalid. A command that starts a server accepts
+     * unknown flags at first, because they may be Spring's, so these are checked in a second step.
+     */
     private static void parse(String... arguments) {
         CommandLine command =
                 MainCommand.commandLine().parseArgs(arguments).asCommandLineList().getLast();

@@ -158,7 +158,7 @@ class PowerShellTest {
                 .map(line -> expanded.apply(line).split("=", 2))
                 .forEach(set -> commands.add("$env:" + set[0] + " = " + WINDOWS.quoted(set[1])));
         found("`powershell -noprofile \"(.*)\"`", wrapper).map(expanded).forEach(commands::add);
-        // Like the batch part, this reads only the output.
+        // Like the batch part of mvnw.cmd, the test reads only the output of the script.
         Files.write(folder.resolve("batch.ps1"), commands);
 
         assertThat(String.join(" ", inPowerShell(List.of("./batch.ps1", "exit 0"))))
@@ -167,7 +167,10 @@ class PowerShellTest {
                                 "MVN_CMD", Pattern.quote("MVN_CMD=" + maven + "/bin/mvn.cmd")));
     }
 
-    /** cmd.exe inserts the arguments first, so {@code interval(100ms)} would end a block. */
+    /**
+     * cmd.exe inserts the arguments before it parses a block, so the closing parenthesis in an
+     * argument such as {@code interval(100ms)} would end the block.
+     */
     @Test
     void theWrapperForWindowsUsesItsArgumentsOutsideOfBlocks() throws IOException {
         assertThat(found("(.*%\\*.*)", Path.of("mvnw.cmd")))

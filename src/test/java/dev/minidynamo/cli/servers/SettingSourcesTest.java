@@ -73,7 +73,7 @@ class SettingSourcesTest {
 
     private static final List<Row> SETTINGS =
             List.of(
-                    // The names of commands are ordinary values.
+                    // A value may be the name of a command, and must not be taken for that command.
                     new Row("id", "get"),
                     new Row("node", "agent"),
                     new Row("config", "nodes"),
@@ -192,7 +192,9 @@ class SettingSourcesTest {
                                 "--dynamo." + row.name + "[1]=" + last))) {
             if (row.value instanceof List<?>) {
                 assertThat(used(row.name, list)).as(list.getName()).isEqualTo(row.value);
-            } else if (!list.containsProperty("DYNAMO_FIRST_PORT_0")) { // Kubernetes has such names
+            // DYNAMO_FIRST_PORT_0 is not refused, because Kubernetes sets variables with such
+            // names.
+            } else if (!list.containsProperty("DYNAMO_FIRST_PORT_0")) {
                 assertThatThrownBy(() -> used(row.name, list))
                         .isInstanceOf(CommandException.class)
                         .hasMessageStartingWith(row.name + " must be a single value");
@@ -226,7 +228,8 @@ class SettingSourcesTest {
                 Pattern.compile("(?m)^\\| `([a-z-]+)` \\| `([^`]+)` \\|")
                         .matcher(Files.readString(Path.of("docs/cli.md")))
                         .results()
-                        // These depend on what is started.
+                        // The defaults of these settings depend on the kind of server that is
+                        // started.
                         .filter(row -> !row.group(1).matches("addr|data-dir|fault-injection"))
                         .toList();
         assertThat(manual).hasSizeGreaterThan(10);

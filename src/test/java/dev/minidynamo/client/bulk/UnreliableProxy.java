@@ -33,7 +33,7 @@ public final class UnreliableProxy implements AutoCloseable {
      */
     volatile ToIntFunction<Write> instead = _ -> 0;
 
-    /** The same for OPTIONS. */
+    /** Decides how the proxy handles OPTIONS, with the same values as {@link #instead} returns. */
     volatile int insteadOfOptions;
 
     /**

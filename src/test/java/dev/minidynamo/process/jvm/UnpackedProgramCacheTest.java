@@ -192,7 +192,8 @@ class UnpackedProgramCacheTest {
         URL[] jar = {program.resolve(ProgramUnpacker.JAR).toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(jar, null)) {
             URLConnection resource = loader.getResource(name).openConnection();
-            resource.setUseCaches(false); // another thread would close a shared jar
+            // With caching, the jar would be shared, and another thread could close it.
+            resource.setUseCaches(false);
             try (InputStream in = resource.getInputStream()) {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8);
             }

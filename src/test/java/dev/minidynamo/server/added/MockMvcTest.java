@@ -33,7 +33,7 @@ class MockMvcTest {
         assertThat(mvc.get().uri("/kv/hello?r=9")).hasStatus(400);
     }
 
-    /** Each filter costs time for every key. */
+    /** Each filter would slow down every request for a key. */
     @Test
     void springBootAddsNoFilter(@Autowired ConfigurableApplicationContext context) {
         assertThat(new ServletContextInitializerBeans(context.getBeanFactory()))

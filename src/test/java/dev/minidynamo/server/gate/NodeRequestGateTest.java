@@ -444,7 +444,10 @@ class NodeRequestGateTest {
         }
     }
 
-    /** Two threads are involved, so a mistake would show only sometimes. */
+    /**
+     * The request is repeated many times, because two threads handle it, so a race between them
+     * would show only sometimes.
+     */
     @Test
     void anUnknownPathIsRefusedEachTime() throws IOException {
         try (RawHttp.Kept connection = new RawHttp.Kept(open.port())) {

@@ -52,7 +52,7 @@ public final class RawHttp {
         }
 
         /**
-         * @param headAlone whether it has no body, whatever length is given
+         * @param headAlone whether the answer has no body, whatever its {@code Content-Length} says
          */
         public Answer answer(boolean headAlone) throws IOException {
             ByteArrayOutputStream head = new ByteArrayOutputStream();

@@ -292,7 +292,10 @@ class BatchRouteTest {
         }
     }
 
-    /** Otherwise, an export would still succeed, but could not request the next page early. */
+    /**
+     * If the cursor could not be found in this way, an export would still succeed, but could not
+     * request the next page early.
+     */
     @Test
     void theCommandsFindTheCursorOfAPageWithoutParsingIt() throws IOException {
         post("{\"key\":\"a\",\"value\":[{\"b\":[],\"cursor\":\"wrong\"}]}\n" + GOOD);

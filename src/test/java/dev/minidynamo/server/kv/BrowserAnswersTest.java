@@ -29,7 +29,10 @@ class BrowserAnswersTest extends AbstractOneNodeTest {
         assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
     }
 
-    /** What curl and other clients send if nobody chooses a type. */
+    /**
+     * The parameters are the content types that curl and other clients send if the user chooses
+     * none.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"", "Content-Type: application/x-www-form-urlencoded\r\n"})
     void aBrowserShowsTextWhoseTypeNobodyChose(String type) throws IOException {

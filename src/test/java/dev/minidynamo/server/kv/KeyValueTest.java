@@ -404,7 +404,8 @@ class KeyValueTest extends AbstractOneNodeTest {
         for (String letter : "abcde".split("")) {
             put("/kv/in%20range/" + letter, "v");
         }
-        // The neighbours of the prefix, which no bound may let in.
+        // These keys sort just before and just after the prefix, and must not be listed with any
+        // bounds.
         put("/kv/in%20range.", "v");
         put("/kv/in%20range0", "v");
         StringBuilder listed = new StringBuilder();

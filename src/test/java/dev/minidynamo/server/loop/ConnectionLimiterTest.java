@@ -34,7 +34,8 @@ class ConnectionLimiterTest {
             SelectionKey key = channel.register(selector, 0);
             EventLoopConnector.Client endPoint = connector.new Client(channel, key);
             connections.onOpened(connection(endPoint));
-            connections.closeIdleConnections(); // sees its first request
+            // The first check only records the connection's activity.
+            connections.closeIdleConnections();
             key.cancel();
             assertThatCode(connections::closeIdleConnections).doesNotThrowAnyException();
         }

@@ -123,7 +123,7 @@ class KeptConnectionsTest {
         assertThat(answers.getFirst().text()).isEqualTo(answers.getLast().text());
     }
 
-    /** The headers without those that differ from one answer to the next. */
+    /** Returns the headers of an answer, except those that change from one answer to the next. */
     private static List<String> lasting(RawHttp.Answer answer) {
         return Arrays.stream(answer.head().split("\r\n"))
                 .filter(line -> !line.matches("(?i)(Date|ETag|Last-Modified):.*"))

@@ -195,7 +195,8 @@ class HttpTransportTest {
             waiting.add(node.send(N2, write(i), Priority.CLIENT, 10_000));
         }
         gated = false;
-        // During this ping, a second batch of writes would have arrived if it had been sent.
+        // The ping gives a second batch of writes time to arrive, if the transport has wrongly sent
+        // one.
         first(node.ping(N2, 10_000));
         assertThat(writesByBatch()).containsExactly(1);
 

@@ -28,7 +28,10 @@ class ReplacedFileCheckTest {
         int firstCluster;
         int looks;
 
-        /** In the future, so that the folder has only just changed however slowly the test runs. */
+        /**
+         * The modification time of the folder. It lies in the future, so that the folder counts as
+         * just changed however slowly the test runs.
+         */
         Instant folderChanged = Instant.now().plusSeconds(3_600);
 
         void fill(int cluster) {
