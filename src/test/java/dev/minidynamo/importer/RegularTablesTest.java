@@ -67,7 +67,9 @@ class RegularTablesTest {
      */
     private static final Pattern OTHER_HEADER = Pattern.compile("(?i)id\\W*[;|\t]|[;|\t]\\W*id");
 
-    /** The seed of a table with semicolons that is regular with the comma as its separator too. */
+    /**
+     * The seed of a table that is separated by semicolons, but can also be read as a valid table that is separated by commas.
+     */
     private static final long TWO_GRIDS_SEED = 705376;
 
     private final List<Map<String, String>> records = new ArrayList<>();

@@ -49,12 +49,9 @@ final class HealthGroups {
     }
 
     /**
-     * Returns the probes that could be empty in this process, each with one more component. Spring
-     * Boot would answer 404 for an empty probe.
+     * Returns properties that add one component to a probe (liveness or readiness), if this process might have none of the components that the probe names. Spring Boot would answer 404 for such a probe.
      *
-     * <p>If a probe names only components of nodes, a process that is no node adds the probe's
-     * usual component, such as readinessState. In all other cases, livenessState is added. That
-     * component is up while the process runs, so the user's components still decide the result.
+     * <p>The added component is livenessState. It is up while the process runs, so the user's components still decide the result. There is one exception: if this process is not a node, and the readiness probe names only components of nodes, readinessState is added.
      */
     static Map<String, Object> probes(ConfigurableEnvironment environment, boolean node) {
         Map<String, Object> groups = new TreeMap<>();

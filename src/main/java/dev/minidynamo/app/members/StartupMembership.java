@@ -163,9 +163,7 @@ public record StartupMembership(ClusterConfig cluster, Source source, Member sel
     }
 
     /**
-     * Returns the default cluster in nodes.json if it contains the node, and if {@code --join}
-     * names one of its ports on this machine. Otherwise the user means another cluster, and the
-     * result is null.
+     * Returns the cluster in nodes.json, which is a default cluster, if it contains the node and {@code --join} names one of that cluster's ports on this machine. Otherwise returns null, because the user means another cluster.
      */
     private static @Nullable ClusterConfig defaultNamedBySeeds(
             NodeId id, Settings settings, ConfigurableEnvironment environment) {

@@ -123,8 +123,7 @@ public final class RecordedVersionTable {
     }
 
     /**
-     * Returns the number of a hidden key's copy. The content of a proposal is known only if its
-     * cell was passed to {@code learn}.
+     * Returns the number that identifies a copy of a {@link HiddenKey}, which is a ballot or a proposal. An index entry contains no value, so the label of a proposal shows its value only if {@link #learn(Key, Cell)} has seen the cell.
      */
     int numberOfHidden(IndexEntry entry) {
         Version version = entry.version();

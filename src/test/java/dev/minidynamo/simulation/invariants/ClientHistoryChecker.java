@@ -354,8 +354,7 @@ public final class ClientHistoryChecker
     }
 
     /**
-     * Whether a fallback with a slow disk is still creating the log for its first hint for an
-     * owner. This takes about ten syncs, so several such hints can take longer than a request may.
+     * Whether the answer comes from a fallback with a slow disk that is still creating its log of hints for an owner. Creating a log takes about ten syncs, so creating several logs can exceed the request's timeout.
      */
     private boolean isCreatingHintLog(RecordedOperation operation, ReplicaAnswer answer) {
         SimNode node = cluster.nodes.get(SimClusterSpec.index(answer.node()));

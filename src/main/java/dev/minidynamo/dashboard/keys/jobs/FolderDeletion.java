@@ -19,7 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 
-/** Deletes the keys with a prefix for the page Keys. It uses the same code as the command line. */
+/**
+ * Deletes a folder of the page Keys, that is, all keys with a given prefix. It uses the same code as the command line.
+ */
 @Service
 public class FolderDeletion {
 

@@ -123,7 +123,9 @@ class AnEarlierWriteDoesNotWinTest {
         assertThat(laterWriteWins()).isFalse();
     }
 
-    /** The write gets the last version that its deadline allows, and only n1 stores it in time. */
+    /**
+     * The earlier write reaches n1 just before its deadline, so it gets the highest version that it can get. n1 is cut off, so n2 does not see it. The later write through n2 must still win, although n2's clock is behind.
+     */
     @ParameterizedTest
     @ValueSource(longs = {500, 600})
     void theClockOfTheNextNodeMayBeBehind(long behindMillis) {
